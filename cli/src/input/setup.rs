@@ -4,7 +4,7 @@ use super::run::Run;
 use crate::error::{Error, Result, error};
 use crate::output::Console;
 use crate::protocols::catalogue;
-use playground_core::param::{Params, node_numbers};
+use playground_core::param::Params;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, Opened};
 use playground_core::script::{did_you_mean, set_params};
@@ -83,33 +83,28 @@ impl Setup {
             self.params.set(id, *value)?;
             self.given.push(id);
         }
+        if !twin.node_numbers.is_empty() {
+            self.params.set_node_numbers(twin.node_numbers)?;
+        }
         Ok(())
     }
 
     /// Returns the run up to the step from which a search begins.
     pub(crate) fn start(&self, console: &mut Console<'_>) -> Result<Recipe> {
         let Some(run) = &self.run else {
-            return Ok(Recipe {
-                params: self.params_over(vec![], console),
-                ..Recipe::new(self.entry.meta.slug)
-            });
+            return Ok(self.applied_to(Recipe::new(self.entry.meta.slug), console));
         };
         let opened = run.open(console)?;
         run.note_unused_lines(&opened, console);
         let Opened { session, opens_at } = opened;
-        let mut recipe = session.recipe();
-        recipe.params = self.params_over(recipe.params, console);
+        let mut recipe = self.applied_to(session.recipe(), console);
         recipe.length = opens_at;
         recipe.commands.retain(|(step, _)| *step < opens_at);
         Ok(self.entry.open(&recipe)?.recipe())
     }
 
-    /// Returns the parameters of the run, `base`, with the overrides. Notes an override that another parameter bounds.
-    pub(crate) fn params_over(
-        &self,
-        mut base: Vec<(String, u64)>,
-        console: &mut Console<'_>,
-    ) -> Vec<(String, u64)> {
+    /// Returns `run` with the overrides. Notes an override that another parameter bounds.
+    pub(crate) fn applied_to(&self, mut run: Recipe, console: &mut Console<'_>) -> Recipe {
         for (spec, value) in self.params.changed() {
             let Some(bound) = spec.bound else { continue };
             let taken = bound.taken(value, self.params.get(bound.other()));
@@ -121,8 +116,13 @@ impl Setup {
                 ));
             }
         }
-        base.retain(|(id, _)| !self.given.contains(&node_numbers::declared_id(id)));
-        base.extend(self.params.changed().map(|(spec, value)| (spec.id.into(), value)));
-        base
+        for id in &self.given {
+            run.reset_param(id);
+        }
+        run.params.extend(self.params.changed().map(|(spec, value)| (spec.id.into(), value)));
+        if !self.params.node_numbers().is_empty() {
+            run.node_numbers = self.params.node_numbers().into();
+        }
+        run
     }
 }

@@ -170,9 +170,9 @@ impl Sheets {
                 .chain(words::twins(frame));
             lines.push(self.paragraph(&Vec::from_iter(remarks).join(" "), REMARK_FONT, Color::Ink3));
             let findings = self.session.findings();
-            let slug = self.session.meta().slug;
+            let meta = self.session.meta();
             let mut failures =
-                findings.properties.iter().filter_map(|own| words::violation(slug, own)).peekable();
+                findings.properties.iter().filter_map(|own| words::violation(meta, own)).peekable();
             let anomaly = words::anomaly(&findings, frame.step).filter(|_| failures.peek().is_none());
             lines.extend(anomaly.map(|text| self.paragraph(&text, REMARK_FONT, Color::Danger)));
             let note = words::note(&findings, frame);

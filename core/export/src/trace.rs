@@ -129,9 +129,9 @@ impl Trace {
         let sent = &excerpt.messages;
         let lanes = lanes(&end, &views, sent)?;
 
-        let slug = session.meta().slug;
+        let meta = session.meta();
         let failures = Vec::from_iter(
-            session.findings().properties.iter().filter_map(|own| words::violation(slug, own)),
+            session.findings().properties.iter().filter_map(|own| words::violation(meta, own)),
         );
         let commands = session.recipe().commands;
         let mut steps: Vec<Step> = views.iter().map(|view| step(view, &commands, sent, &failures)).collect();

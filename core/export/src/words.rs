@@ -3,6 +3,7 @@
 use crate::Format;
 use crate::paint::Glyphs;
 use playground_engine::id::NodeId;
+use playground_engine::protocol::Meta;
 use playground_engine::view::{AnomalyView, CutLink, Findings, Frame, Loss, PropertyView};
 use playground_service::text::property_name;
 use std::collections::BTreeMap;
@@ -13,11 +14,11 @@ pub(crate) fn twins(frame: &Frame) -> impl Iterator<Item = String> {
 }
 
 /// Returns the step in which a property failed, and a description. That names a violated assumption, so that nobody blames the protocol.
-pub(crate) fn violation(slug: &str, property: &PropertyView) -> Option<(u64, String)> {
+pub(crate) fn violation(meta: &Meta, property: &PropertyView) -> Option<(u64, String)> {
     let failure = property.failure.as_ref()?;
     let mut text = format!(
         "The property {} fails at step {}: {}",
-        property_name(slug, property.id),
+        property_name(meta, property.id),
         failure.step,
         failure.text
     );

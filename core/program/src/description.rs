@@ -81,7 +81,8 @@ pub(crate) fn meta(slug: &'static str, definition: &'static Definition) -> Meta 
         simplifications: definition.about.simplifications,
         keywords: definition.about.keywords,
         main_actions: definition.main_actions,
-        live_params: definition.live_params,
+        live_params: definition.live_params.params,
+        live_node_numbers: definition.live_params.node_numbers,
         params: definition.params,
         twins: definition.twins,
         operations: operations::specs(&definition.operations, on),
@@ -111,6 +112,7 @@ pub(crate) fn scenarios(definition: &'static Definition) -> &'static [Scenario] 
         ends: "",
         group: None,
         params: &[],
+        node_numbers: &[],
         seed: 1,
         text,
     }])

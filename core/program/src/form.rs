@@ -2,7 +2,8 @@
 
 use crate::program::Program;
 use playground_engine::entry::Entry;
-use playground_engine::param::Params;
+use playground_engine::recipe::Recipe;
+use playground_engine::session::params_of;
 
 /// The texts of the field for the user's own node numbers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -18,13 +19,10 @@ pub fn numbers_field(entry: &Entry) -> Option<NumbersField> {
     Program::defined_by(entry.definition)?.definition.custom_numbers
 }
 
-/// Returns the ids of the parameters that have no effect under `overrides`, according to their `only` keys.
-pub fn ignored_params(entry: &Entry, overrides: &[(String, u64)]) -> Vec<&'static str> {
+/// Returns the ids of the parameters that have no effect under the parameters of `run`, according to their `only` keys.
+pub fn ignored_params(entry: &Entry, run: &Recipe) -> Vec<&'static str> {
     let Some(program) = Program::defined_by(entry.definition) else { return vec![] };
-    let mut params = Params::defaults(entry.meta.params);
-    if overrides.iter().any(|(id, value)| params.set(id, *value).is_err()) {
-        return vec![];
-    }
+    let Ok(params) = params_of(run, entry.meta.params) else { return vec![] };
     let conditional = program.definition.conditional_params.iter();
     conditional.filter(|(_, wanted)| !wanted.is_met(&params)).map(|(id, _)| *id).collect()
 }

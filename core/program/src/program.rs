@@ -52,7 +52,6 @@ impl Program {
         definition.params = service_rules::with_param(definition.params, &definition.services);
         let definition: &Definition = Box::leak(Box::new(definition));
         entry.meta = Box::leak(Box::new(description::meta(&source.slug, definition)));
-        crate::property_names::register(&source.slug, definition);
         entry.scenarios = description::scenarios(definition);
         let tables = &*Box::leak(Box::new(Tables::new(entry.meta, definition, &[])));
         tables.check_references(definition, &source.text)?;

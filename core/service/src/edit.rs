@@ -83,20 +83,19 @@ pub fn replay(catalogue: Catalogue, edited: &Entry, run: &Recipe, step: u64) -> 
 
 /// Replays the commands of `original` with the `edited` program. Returns the new run, and a message about anything that was skipped.
 fn repeat_commands(edited: &Entry, original: &mut Session) -> (Session, String) {
-    let Recipe { params, names, seed, length, .. } = original.recipe();
+    let Recipe { params, node_numbers: numbers, names, seed, length, .. } = original.recipe();
     let (mut kept, mut remarks) = (Params::defaults(edited.meta.params), String::new());
-    if node_numbers::text_of(&params).is_some_and(|list| kept.set_text(node_numbers::NAME, &list).is_err()) {
+    if node_numbers::text_of(&numbers).is_some_and(|list| kept.set_text(node_numbers::NAME, &list).is_err()) {
         remarks += " The node numbers no longer apply.";
     }
-    for (id, value) in params.into_iter().filter(|(id, _)| !node_numbers::is_item(id)) {
+    for (id, value) in params {
         // The options of a choice may have moved.
         let spec = original.meta().params.iter().find(|own| own.id == id);
         if spec.is_none_or(|spec| kept.set_text(&id, &spec.show(value)).is_err()) {
             remarks += &format!(" The setting of “{id}” no longer applies.");
         }
     }
-    let params = kept.changed().map(|(spec, value)| (spec.id.into(), value)).collect();
-    let start = edited.open(&Recipe { params, names, seed, ..Recipe::new(edited.meta.slug) });
+    let start = edited.open(&Recipe { names, seed, ..Recipe::new(edited.meta.slug) }.with_params(&kept));
     let start = start.or_else(|error| {
         remarks += &format!(" The parameters are back at their defaults: {error}.");
         edited.open(&Recipe { seed, ..Recipe::new(edited.meta.slug) })

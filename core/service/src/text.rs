@@ -4,6 +4,7 @@ use playground_engine::entry::Entry;
 use playground_engine::internal::Guarantee;
 use playground_engine::param::node_numbers;
 use playground_engine::protocol::Meta;
+use playground_engine::recipe::Recipe;
 use playground_engine::session::Session;
 pub use playground_recording::text::grouped;
 
@@ -37,13 +38,14 @@ pub fn unpromised_properties(session: &Session, guarantees: &[Guarantee]) -> Vec
     sentences.collect()
 }
 
-/// Returns the protocol's title followed by its non-default parameters, such as `Raft with n=3, pre-vote=on`.
-pub fn system_title(entry: &Entry, params: &[(String, u64)]) -> String {
+/// Returns the protocol's title followed by the non-default parameters of `run`, such as `Raft with n=3, pre-vote=on`.
+pub fn system_title(entry: &Entry, run: &Recipe) -> String {
     let settings = entry.meta.params.iter().filter_map(|spec| {
-        let (_, value) = params.iter().find(|(id, value)| id == spec.id && *value != spec.default_value())?;
+        let (_, value) =
+            run.params.iter().find(|(id, value)| id == spec.id && *value != spec.default_value())?;
         Some(format!("{}={}", spec.id, spec.show(*value)))
     });
-    let nodes = node_numbers::text_of(params).map(|list| format!("{}={list}", node_numbers::NAME));
+    let nodes = node_numbers::text_of(&run.node_numbers).map(|list| format!("{}={list}", node_numbers::NAME));
     match settings.chain(nodes).collect::<Vec<_>>().join(", ") {
         settings if settings.is_empty() => entry.meta.title.into(),
         settings => format!("{} with {settings}", entry.meta.title),

@@ -15,11 +15,13 @@ fn params(values: &[(&str, u64)]) -> Vec<(String, u64)> {
 }
 
 fn by_step(run: &Recipe, values: &[(&str, u64)]) -> ByStep {
-    replay::by_step(find(&run.protocol).unwrap(), &open(run).unwrap(), &params(values)).unwrap()
+    let settings = Recipe { params: params(values), ..run.start() };
+    replay::by_step(find(&run.protocol).unwrap(), &open(run).unwrap(), &settings).unwrap()
 }
 
 fn by_time(run: &Recipe, params: &[(String, u64)], ties: Ties) -> ByTime {
-    replay::by_time(find(&run.protocol).unwrap(), run, params, ties, 20_000).unwrap()
+    let settings = Recipe { params: params.into(), ..run.start() };
+    replay::by_time(find(&run.protocol).unwrap(), run, &settings, ties, 20_000).unwrap()
 }
 
 /// A list becomes a counter that only grows: what was added counts, what was removed is left out.
@@ -113,7 +115,14 @@ fn by_time_a_message_is_found_under_another_id_and_commands_for_a_missing_node_a
 fn by_time_gives_up_if_either_run_is_too_long() {
     let run = recipe_of("protocol raft\nwith n 3\nrun 1 s");
     let fits = |n, steps_max| {
-        replay::by_time(find("raft").unwrap(), &run, &params(&[("n", n)]), Ties::Kept, steps_max).is_some()
+        replay::by_time(
+            find("raft").unwrap(),
+            &run,
+            &Recipe { params: params(&[("n", n)]), ..run.start() },
+            Ties::Kept,
+            steps_max,
+        )
+        .is_some()
     };
     assert_eq!([fits(3, run.length + 1), fits(3, run.length), fits(9, run.length + 1)], [true, false, false]);
 }

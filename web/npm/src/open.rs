@@ -59,13 +59,13 @@ pub fn start(
         recipe.seed = seed;
     }
     if let Some(Unread(given)) = options.params {
-        recipe.params = changed_params(entry, &given)?;
+        recipe = recipe.with_params(&read_params(entry, &given)?);
     }
     Run::new(entry.open(&recipe)?, Aliases::default())
 }
 
-/// Returns the parameters that differ from their defaults, in the order that a run text gives them.
-fn changed_params(entry: &Entry, given: &JsValue) -> Result<Vec<(String, u64)>> {
+/// Reads the option `params`.
+fn read_params(entry: &Entry, given: &JsValue) -> Result<Params> {
     let mut params = Params::defaults(entry.meta.params);
     for (id, value) in arguments::entries("option params", given)? {
         let text = (value.as_string())
@@ -76,7 +76,7 @@ fn changed_params(entry: &Entry, given: &JsValue) -> Result<Vec<(String, u64)>> 
         let text = text.ok_or_else(|| Error::new(wrong_type()))?;
         params.set_text(&id, &text).map_err(|error| Error::new(error.to_string()))?;
     }
-    Ok(params.changed().map(|(spec, value)| (spec.id.into(), value)).collect())
+    Ok(params)
 }
 
 /// A value that can be checked only once the protocol is known.

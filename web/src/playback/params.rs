@@ -1,17 +1,14 @@
 //! Reads and changes a recipe's parameter overrides: the `(id, value)` pairs that differ from the defaults.
 
 use playground_engine::param::{ParamKind, ParamSpec, node_numbers};
+use playground_engine::recipe::Recipe;
 
 /// Returns the value of a parameter: its override, or else its default. A list of node numbers gives the number of nodes.
-pub fn value_of(spec: &ParamSpec, overrides: &[(String, u64)]) -> u64 {
-    let listed = overrides
-        .iter()
-        .filter(|(id, _)| node_numbers::is_taken_by(spec) && node_numbers::is_item(id))
-        .count();
-    if listed > 0 {
-        return listed as u64;
+pub fn value_of(spec: &ParamSpec, run: &Recipe) -> u64 {
+    if node_numbers::is_taken_by(spec) && !run.node_numbers.is_empty() {
+        return run.node_numbers.len() as u64;
     }
-    overrides.iter().find(|(id, _)| id == spec.id).map_or(spec.default_value(), |(_, value)| *value)
+    run.params.iter().find(|(id, _)| id == spec.id).map_or(spec.default_value(), |(_, value)| *value)
 }
 
 /// Describes a parameter with a value, to follow “with”: `“Servers” set to 5`, `“Pre-vote” off`.
@@ -31,12 +28,12 @@ pub fn choice_labels(spec: &ParamSpec) -> Vec<String> {
     (0..=spec.bounds().1).map(label).collect()
 }
 
-/// Returns the overrides with `spec` set to `value`.
-pub fn with_value(overrides: &[(String, u64)], spec: &ParamSpec, value: u64) -> Vec<(String, u64)> {
-    let mut changed: Vec<_> =
-        overrides.iter().filter(|(id, _)| node_numbers::declared_id(id) != spec.id).cloned().collect();
+/// Returns the start of `run`, with `spec` set to `value`.
+pub fn with_value(run: &Recipe, spec: &ParamSpec, value: u64) -> Recipe {
+    let mut changed = run.start();
+    changed.reset_param(spec.id);
     if value != spec.default_value() {
-        changed.push((spec.id.into(), value));
+        changed.params.push((spec.id.into(), value));
     }
     changed
 }

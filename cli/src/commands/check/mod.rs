@@ -114,7 +114,7 @@ impl Check {
         let mut setup = Setup::new(&self.file, None, console)?;
         self.set.iter().try_for_each(|text| setup.set(text))?;
         let start = Recipe { seed: self.seed, ..setup.start(console)? };
-        let title = title(setup.entry, &start.params);
+        let title = title(setup.entry, &start);
         let request =
             Request { start, runs: self.runs, faults: self.faults.as_deref().map(faults).transpose()? };
         monitor.phase("[{bar:30}] {human_pos} of {human_len} runs");

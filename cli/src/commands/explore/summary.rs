@@ -33,7 +33,7 @@ fn statistics(report: &mut Report, search: &Search) {
         0 => String::new(),
         step => format!(", from step {step}"),
     };
-    report.paragraph(STRONG, &(title(search.entry, &search.start.params) + &from));
+    report.paragraph(STRONG, &(title(search.entry, &search.start) + &from));
     let (states, transitions) =
         (counted(progress.states, "state"), counted(progress.transitions, "transition"));
     let mut facts = vec![

@@ -82,7 +82,7 @@ impl Sweep {
         let seeds = self.seeds.ok_or_else(|| error!("sweep wants --seeds A..B"))?;
         let measure = measure?;
         let (start, source, source_hash) = play::source(&setup, console)?;
-        let system = title(setup.entry, &start.params);
+        let system = title(setup.entry, &start);
         let plan = Plan::new(setup.entry, start, source, Some(measure)).map_err(Error::Message)?;
         let shard = self.shard.unwrap_or(Shard::WHOLE);
         let monitor = Monitor::start(console.environment, &self.time_limit);

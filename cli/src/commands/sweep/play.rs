@@ -31,7 +31,7 @@ pub(super) fn source(setup: &Setup, console: &mut Console<'_>) -> Result<(Recipe
             (recipe.start(), source, Fingerprint::of(&recipe))
         }
     };
-    Ok((Recipe { params: setup.params_over(start.params, console), ..start }, source, hash))
+    Ok((setup.applied_to(start, console), source, hash))
 }
 
 /// Plays a shard.

@@ -27,14 +27,14 @@ pub(super) fn print(
     format: &FormatOptions,
     console: &mut Console<'_>,
 ) -> Result<()> {
-    let mut run = match &setup.run {
+    let run = match &setup.run {
         None => Recipe::new(setup.entry.meta.slug),
         Some(Run::Text { text, name }) => {
             theory::opening_of_text(catalogue(), text).map_err(|error| error!("{name}, {error}"))?
         }
         Some(run) => run.open(console)?.session.recipe(),
     };
-    run.params = setup.params_over(run.params, console);
+    let mut run = setup.applied_to(run, console);
     let mut rows = vec![];
     for variant in variants(setup, vary)? {
         let mut readings = theory::predict(setup.entry, &run, &variant.overrides).map_err(Error::Message)?;
@@ -61,7 +61,7 @@ pub(super) fn print(
         );
     }
     console.report(|report| {
-        report.paragraph(STRONG, &format!("{}: {measure}", title(setup.entry, &run.params)));
+        report.paragraph(STRONG, &format!("{}: {measure}", title(setup.entry, &run)));
         report.paragraph(FAINT, view.text);
         report.paragraph(PLAIN, &format!("Formula: {}", view.formula));
         report.blank();

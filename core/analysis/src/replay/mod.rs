@@ -50,13 +50,13 @@ pub enum Ties {
     Kept,
 }
 
-/// Returns a session's run under other parameter overrides, with each command at its step.
+/// Returns a session's run under the parameters and node numbers of `settings`, with each command at its step.
 ///
 /// # Errors
 /// The parameters are invalid.
-pub fn by_step(entry: &Entry, original: &Session, params: &[(String, u64)]) -> Result<ByStep, OpenError> {
+pub fn by_step(entry: &Entry, original: &Session, settings: &Recipe) -> Result<ByStep, OpenError> {
     let run = original.recipe();
-    let mut recipe = without_commands(&run, params);
+    let mut recipe = run.start().with_params_of(settings);
     let other = entry.open(&recipe)?;
     let translation = Translation { original, other: &other };
     let (mut end, mut left_out, mut missing_node) = (run.length, 0, None);
@@ -74,20 +74,14 @@ pub fn by_step(entry: &Entry, original: &Session, params: &[(String, u64)]) -> R
     Ok(ByStep { recipe: Recipe { length: end - left_out, ..recipe }, left_out, missing_node })
 }
 
-/// Plays a run under other parameter overrides, with each command at its simulated time. Another design sends other messages, so
-/// equal step numbers are not equal moments.
+/// Plays a run under the parameters and node numbers of `settings`, with each command at its simulated time. Another design
+/// sends other messages, so equal step numbers are not equal moments.
 ///
 /// Returns `None` if the run or the parameters are invalid, or if either run takes `steps_max` steps or more.
-pub fn by_time(
-    entry: &Entry,
-    run: &Recipe,
-    params: &[(String, u64)],
-    ties: Ties,
-    steps_max: u64,
-) -> Option<ByTime> {
+pub fn by_time(entry: &Entry, run: &Recipe, settings: &Recipe, ties: Ties, steps_max: u64) -> Option<ByTime> {
     let mut original = entry.open(Some(run).filter(|run| run.length < steps_max)?).ok()?;
-    let session = entry.open(&without_commands(run, params)).ok()?;
-    if session.recipe().params == run.params {
+    let session = entry.open(&run.start().with_params_of(settings)).ok()?;
+    if session.recipe().has_params_of(run) {
         return Some(ByTime { session: original, left_out: 0 });
     }
     Some(by_time_on(&mut original, session, ties, steps_max)).filter(|own| own.session.present() < steps_max)
@@ -105,8 +99,4 @@ pub fn by_time_on(original: &mut Session, mut session: Session, ties: Ties, step
     let commands = session.recipe().commands;
     let given = commands.iter().filter(|(_, command)| !matches!(command, Command::Wait { .. })).count();
     ByTime { session, left_out: (wanted - given) as u64 }
-}
-
-fn without_commands(run: &Recipe, params: &[(String, u64)]) -> Recipe {
-    Recipe { params: params.into(), ..run.start() }
 }

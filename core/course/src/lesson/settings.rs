@@ -3,7 +3,6 @@
 use super::grader::truncated;
 use playground_engine::entry::Entry;
 use playground_engine::internal::revisions;
-use playground_engine::param::node_numbers;
 use playground_engine::recipe::Recipe;
 use playground_engine::session::Session;
 
@@ -13,7 +12,7 @@ pub(super) fn changed_settings(entry: &Entry, start: &Recipe, run: &Recipe) -> V
         return vec![format!("the protocol is {}, not {}", run.protocol, start.protocol)];
     }
     let mut changes = vec![];
-    if node_numbers::text_of(&run.params) != node_numbers::text_of(&start.params) {
+    if run.node_numbers != start.node_numbers {
         changes.push("the nodes have other numbers".to_owned());
     }
     for spec in entry.meta.params {

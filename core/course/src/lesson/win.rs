@@ -62,7 +62,8 @@ pub struct Fix {
     pub is_correct_protocol: bool,
     /// The titles of the faulty variants that the settings switch off.
     pub removed_variants: Vec<&'static str>,
-    params: Vec<(String, u64)>,
+    /// A recipe with the parameters and node numbers of the fix.
+    settings: Recipe,
 }
 
 /// The actions of a [`Win`], repeated at the same simulated times under the win's [`Fix`].
@@ -95,8 +96,8 @@ impl Win {
     /// Repeats the attack under [`Win::fix`]. Returns `None` if there is no fix, or the run cannot be replayed with the fix.
     pub fn repeat_with_fix(&self, catalogue: Catalogue, task: &Task) -> Option<RepeatedAttack> {
         let entry = catalogue.find(&self.run.protocol).ok()?;
-        let params = &self.fix.as_ref()?.params;
-        let repeat = |run: &Recipe| by_time(entry, run, params, Ties::Kept, RUN_STEPS_MAX + TASK_STEPS_MAX);
+        let settings = &self.fix.as_ref()?.settings;
+        let repeat = |run: &Recipe| by_time(entry, run, settings, Ties::Kept, RUN_STEPS_MAX + TASK_STEPS_MAX);
         let before = repeat(&task.start)?;
         let mut whole = repeat(&self.run)?;
         run_on(&mut whole.session);
@@ -157,22 +158,26 @@ impl Fix {
                 .any(|spec| id == spec.id && spec.group == ParamGroup::Twin && *value != spec.default_value())
         };
         let was_faulty = task.start.params.iter().any(is_faulty);
-        let params = match &task.protection {
-            Some(protection) => protection.start.params.clone(),
+        let settings = match &task.protection {
+            Some(protection) => protection.start.start(),
             None if was_faulty => {
-                task.start.params.iter().filter(|param| !is_faulty(param)).cloned().collect()
+                let mut settings = task.start.start();
+                settings.params.retain(|param| !is_faulty(param));
+                settings
             }
             None => return None,
         };
         let is_on =
             |params: &[(String, u64)], id: &str| params.iter().any(|own| own.0 == id && is_faulty(own));
-        let removed =
-            meta.params.iter().filter(|spec| is_on(&task.start.params, spec.id) && !is_on(&params, spec.id));
+        let removed = meta
+            .params
+            .iter()
+            .filter(|spec| is_on(&task.start.params, spec.id) && !is_on(&settings.params, spec.id));
         let removed_variants = removed.map(|spec| spec.title).collect();
         Some(Self {
-            is_correct_protocol: was_faulty && !params.iter().any(is_faulty),
+            is_correct_protocol: was_faulty && !settings.params.iter().any(is_faulty),
             removed_variants,
-            params,
+            settings,
         })
     }
 }

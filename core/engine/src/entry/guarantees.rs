@@ -44,10 +44,10 @@ pub fn needed_assumptions(session: &Session) -> Vec<&'static str> {
 }
 
 /// Returns each property of the protocol, with the modes (combinations of multiple-choice parameter values) that guarantee it.
-/// Parameters that are not varied take their values from `params`, or else their defaults.
-pub fn guarantees(entry: &Entry, params: &[(String, u64)]) -> Vec<Guarantee> {
+/// Parameters that are not varied take their values from `run`, or else their defaults.
+pub fn guarantees(entry: &Entry, run: &Recipe) -> Vec<Guarantee> {
     let starts =
-        Vec::from_iter(modes(entry, params).into_iter().filter_map(|mode| Start::open(entry, params, mode)));
+        Vec::from_iter(modes(entry, run).into_iter().filter_map(|mode| Start::open(entry, run, mode)));
     let mut all = Vec::<Guarantee>::new();
     for property in starts.iter().flat_map(|start| &start.properties) {
         if all.iter().all(|own| own.id != property.id) {
@@ -65,10 +65,12 @@ struct Start {
 }
 
 impl Start {
-    fn open(entry: &Entry, params: &[(String, u64)], mode: Mode) -> Option<Self> {
-        let others = params.iter().filter(|(id, _)| mode.iter().all(|(spec, _)| spec.id != id)).cloned();
+    fn open(entry: &Entry, run: &Recipe, mode: Mode) -> Option<Self> {
+        let others = run.params.iter().filter(|(id, _)| mode.iter().all(|(spec, _)| spec.id != id)).cloned();
         let params = others.chain(mode.iter().map(|(spec, value)| (spec.id.to_owned(), *value))).collect();
-        let session = entry.open(&Recipe { params, ..Recipe::new(entry.meta.slug) }).ok()?;
+        let session = entry
+            .open(&Recipe { params, node_numbers: run.node_numbers.clone(), ..Recipe::new(entry.meta.slug) })
+            .ok()?;
         Some(Self {
             mode,
             properties: session.findings().properties,
@@ -78,9 +80,8 @@ impl Start {
 }
 
 /// Returns the combinations of values of the multiple-choice parameters that affect the guarantees, at most `MODES_MAX` of them.
-fn modes(entry: &Entry, params: &[(String, u64)]) -> Vec<Mode> {
-    let declared =
-        |mode| Start::open(entry, params, mode).map(|own| (own.properties, own.needed_assumptions));
+fn modes(entry: &Entry, run: &Recipe) -> Vec<Mode> {
+    let declared = |mode| Start::open(entry, run, mode).map(|own| (own.properties, own.needed_assumptions));
     let given = declared(vec![]);
     let mut modes = vec![Mode::new()];
     for spec in entry.meta.params.iter().filter(|spec| spec.group != ParamGroup::Twin) {

@@ -90,14 +90,14 @@ impl<'a> Header<'a> {
     }
 
     pub(super) fn recipe(&mut self) -> Result<Recipe, ParseError> {
-        let params = self.params.changed().map(|(spec, value)| (spec.id.into(), value)).collect();
-        let mut recipe = Recipe { params, seed: self.seed, ..Recipe::new(self.entry.meta.slug) };
+        let mut recipe =
+            Recipe { seed: self.seed, ..Recipe::new(self.entry.meta.slug) }.with_params(&self.params);
         if !self.name_lines.is_empty() {
             let mut cast = self.cast(&recipe)?;
             for words in &mut self.name_lines {
                 let place = words.place();
                 cast.read_names(words)?;
-                if recipe.params.len() + cast.story.pairs.len() > PARAMS_MAX {
+                if recipe.params.len() + recipe.node_numbers.len() + cast.story.pairs.len() > PARAMS_MAX {
                     return Err(place.error(format!(
                         "there are too many names: a link holds at most {PARAMS_MAX} names and changed parameters together"
                     )));

@@ -33,7 +33,8 @@ pub(crate) fn write_recipe(
         // A comma separates parameters, so a value that contains one is quoted.
         Some(if value.contains(',') { format!("{id} \"{value}\"") } else { format!("{id} {value}") })
     });
-    let nodes = node_numbers::text_of(&begins.params).map(|list| format!("{} {list}", node_numbers::NAME));
+    let nodes =
+        node_numbers::text_of(&begins.node_numbers).map(|list| format!("{} {list}", node_numbers::NAME));
     let params: Vec<_> = params.chain(nodes).collect();
     if !params.is_empty() {
         writer.line(&format!("with {}", params.join(", ")));

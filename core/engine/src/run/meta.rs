@@ -78,6 +78,8 @@ pub struct Meta {
     pub main_actions: &'static [MainAction],
     /// The parameters of a live cluster that differ from the defaults, for example to leave all requests to the user.
     pub live_params: &'static [(&'static str, u64)],
+    /// The node numbers of a live cluster, if the protocol chooses any.
+    pub live_node_numbers: &'static [u64],
     /// A sentence that suggests what to try with the main actions of a live cluster. May be empty.
     pub live_suggestion: &'static str,
     /// Where the simulation differs from its sources or from real systems: one or two sentences each, shown on the page.
@@ -125,6 +127,7 @@ impl Meta {
             tour: None,
             main_actions: &[],
             live_params: &[],
+            live_node_numbers: &[],
             live_suggestion: "",
             simplifications: &[],
             keywords: &[],

@@ -1,13 +1,14 @@
 //! Recipes, which describe a run in a few bytes. `stored/link.rs` encodes a recipe as a link.
 
 use crate::base::action::Command;
+use crate::spec::param::{Params, node_numbers};
 use serde::{Deserialize, Serialize};
 
 /// The revision of today's systems. It grows with each correction that changes the events of a run.
 pub const REVISION: u32 = 2;
 /// Maximum number of commands in a recipe.
 pub const COMMANDS_MAX: usize = 5_000;
-/// Maximum number of parameters in a recipe.
+/// Maximum number of parameters, node numbers and story names in a recipe, together.
 pub const PARAMS_MAX: usize = 64;
 /// Maximum length of a protocol slug or parameter id in a recipe, in characters.
 pub const NAME_CHARS_MAX: usize = 64;
@@ -25,6 +26,8 @@ pub struct Recipe {
     pub revision: u32,
     /// Parameters that override the defaults, by id.
     pub params: Vec<(String, u64)>,
+    /// The node numbers that the user has chosen, in rising order. Empty if the parameter `n` gives the number of nodes.
+    pub node_numbers: Vec<u64>,
     /// The story names, each after the original name of its node or the word that it replaces: `("n1", "East")`.
     pub names: Vec<(String, String)>,
     /// The only source of randomness.
@@ -42,6 +45,7 @@ impl Recipe {
             protocol: protocol.into(),
             revision: REVISION,
             params: vec![],
+            node_numbers: vec![],
             names: vec![],
             seed: 1,
             commands: vec![],
@@ -53,6 +57,33 @@ impl Recipe {
     #[must_use]
     pub fn start(&self) -> Self {
         let (protocol, params, names) = (self.protocol.clone(), self.params.clone(), self.names.clone());
-        Self { protocol, params, names, commands: vec![], length: 0, ..*self }
+        let node_numbers = self.node_numbers.clone();
+        Self { protocol, params, node_numbers, names, commands: vec![], length: 0, ..*self }
+    }
+
+    /// Returns this recipe with the changed parameters and the node numbers of `params` in place of its own.
+    #[must_use]
+    pub fn with_params(self, params: &Params) -> Self {
+        let changed = params.changed().map(|(spec, value)| (spec.id.into(), value)).collect();
+        Self { params: changed, node_numbers: params.node_numbers().into(), ..self }
+    }
+
+    /// Returns this recipe with the parameters and the node numbers of `other` in place of its own.
+    #[must_use]
+    pub fn with_params_of(self, other: &Self) -> Self {
+        Self { params: other.params.clone(), node_numbers: other.node_numbers.clone(), ..self }
+    }
+
+    /// Returns whether `other` has the same parameters, in the same order, and the same node numbers.
+    pub fn has_params_of(&self, other: &Self) -> bool {
+        self.params == other.params && self.node_numbers == other.node_numbers
+    }
+
+    /// Returns the parameter `id` to its default. For `n`, this also removes the node numbers, because they give its value.
+    pub fn reset_param(&mut self, id: &str) {
+        self.params.retain(|(own, _)| own != id);
+        if id == node_numbers::SIZE {
+            self.node_numbers.clear();
+        }
     }
 }

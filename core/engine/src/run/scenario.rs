@@ -20,6 +20,8 @@ pub struct Scenario {
     pub group: Option<Group>,
     /// Parameters that override the defaults.
     pub params: &'static [(&'static str, u64)],
+    /// The node numbers, if the scenario chooses any.
+    pub node_numbers: &'static [u64],
     /// The seed.
     pub seed: u64,
     /// The run text, without its header.
@@ -43,7 +45,7 @@ impl Scenario {
     /// Returns the initial recipe for the protocol `slug`: the scenario's parameters and seed, without commands.
     pub fn begins(&self, slug: &str) -> Recipe {
         let params = self.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-        Recipe { params, seed: self.seed, ..Recipe::new(slug) }
+        Recipe { params, node_numbers: self.node_numbers.into(), seed: self.seed, ..Recipe::new(slug) }
     }
 }
 
@@ -86,6 +88,7 @@ macro_rules! scenarios {
             ends: concat!($($ends)?),
             group: [$(Some($crate::scenario::Group::$group),)? None][0],
             params: &$params,
+            node_numbers: &[],
             seed: [$($seed,)? 1][0],
             text: $text,
         }),*];

@@ -31,7 +31,7 @@ const EVERY_NODE: NodeId = NodeId(u16::MAX);
 #[derive(Serialize, Deserialize)]
 struct Payload {
     protocol: String,
-    /// The parameters that differ from the defaults of the link's revision, the story names, and the revision unless it is 0.
+    /// The parameters that differ from the defaults of the link's revision, the node numbers, the story names, and the revision unless it is 0.
     pairs: Vec<(String, u64)>,
     seed: u64,
     commands: Vec<(u64, Command)>,
@@ -40,8 +40,10 @@ struct Payload {
 
 impl Payload {
     fn of(recipe: &Recipe) -> Self {
-        let Recipe { protocol, params: mut pairs, names, seed, mut commands, length, .. } = recipe.clone();
+        let Recipe { protocol, params: mut pairs, node_numbers, names, seed, mut commands, length, .. } =
+            recipe.clone();
         let revision = revisions::stated(recipe);
+        pairs.extend(node_numbers.into_iter().enumerate().map(|(index, number)| (number_key(index), number)));
         pairs.extend(names.iter().map(|(original, name)| (format!("{NAME_PREFIX}{original}.{name}"), 0)));
         revisions::encode(&protocol, revision, &mut pairs);
         pairs.extend((revision > 0).then(|| (REVISION_KEY.into(), revision.into())));
@@ -68,6 +70,8 @@ impl Payload {
             if key == REVISION_KEY {
                 recipe.revision =
                     (value.try_into().ok().filter(|own| *own <= REVISION)).ok_or(LinkError::Revision)?;
+            } else if key == number_key(recipe.node_numbers.len()) {
+                recipe.node_numbers.push(value);
             } else if let Some((original, name)) =
                 key.strip_prefix(NAME_PREFIX).and_then(|own| own.rsplit_once('.'))
             {
@@ -156,7 +160,7 @@ impl Recipe {
         let cap = |what, given: usize, max: usize| {
             if given > max { Err(LinkError::TooMany { what, given, max }) } else { Ok(()) }
         };
-        cap("parameters", self.params.len() + self.names.len(), PARAMS_MAX)?;
+        cap("parameters", self.params.len() + self.node_numbers.len() + self.names.len(), PARAMS_MAX)?;
         cap("commands", self.commands.len(), COMMANDS_MAX)?;
         cap("steps", usize::try_from(self.length).unwrap_or(usize::MAX), LENGTH_MAX as usize)?;
         let story = self.names.iter().flat_map(|(original, name)| [original, name]);
@@ -173,6 +177,11 @@ impl Recipe {
         let within = self.commands.last().is_none_or(|(step, _)| *step < self.length.max(1));
         if rising && within { Ok(()) } else { Err(LinkError::Order) }
     }
+}
+
+/// Returns the key of the node number at `index`: `n.01` for the first.
+fn number_key(index: usize) -> String {
+    format!("n.{:02}", index + 1)
 }
 
 /// Returns the checksum that follows a link's payload.

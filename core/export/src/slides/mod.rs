@@ -120,8 +120,8 @@ fn warnings(session: &mut Session, has_finding: bool) -> Vec<String> {
         return words::twins(&frame).collect();
     }
     let findings = session.findings();
-    let slug = session.meta().slug;
-    let violation = findings.worst_failure(frame.step).and_then(|property| words::violation(slug, property));
+    let meta = session.meta();
+    let violation = findings.worst_failure(frame.step).and_then(|property| words::violation(meta, property));
     let failure = violation.map(|(_, text)| text + ".");
     words::twins(&frame).chain(failure.or_else(|| words::anomaly(&findings, frame.step))).collect()
 }

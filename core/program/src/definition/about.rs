@@ -138,13 +138,16 @@ pub(crate) fn scenario(
     } else {
         own.string()?
     };
+    let (title, caption) = (own.field("title").prose_or(id)?, own.field("caption").prose_or("")?);
+    let params::Values { params, node_numbers } = params::values(&own.field("params"), specs)?;
     Ok(Scenario {
         group: None,
         id,
-        title: own.field("title").prose_or(id)?,
-        caption: own.field("caption").prose_or("")?,
+        title,
+        caption,
         ends: "",
-        params: params::values(&own.field("params"), specs)?.leak(),
+        params,
+        node_numbers,
         seed: own.field("seed").number(0, u32::MAX.into(), Some(1))?,
         text,
     })

@@ -104,7 +104,7 @@ pub(crate) struct Definition {
     /// The program's list of `questions`, as JSON.
     pub(crate) questions: Option<String>,
     pub(crate) main_actions: &'static [MainAction],
-    pub(crate) live_params: &'static [(&'static str, u64)],
+    pub(crate) live_params: params::Values,
 }
 
 impl Definition {
@@ -178,7 +178,7 @@ impl Definition {
             anomalies: keys.read_each("anomalies", Detected::read)?,
             questions: keys.read("questions", about::questions)?,
             main_actions: &[],
-            live_params: keys.read("liveParams", |all| params::values(all, params))?.leak(),
+            live_params: keys.read("liveParams", |all| params::values(all, params))?,
         };
         let roles = definition.roles.iter().map(String::as_str);
         let groups = Vec::from_iter(roles.chain(names(&definition.nodes)));

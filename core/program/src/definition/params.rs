@@ -57,8 +57,9 @@ pub(crate) fn read(
     let (specs, mut twins) = (&*specs.leak(), vec![]);
     for (id, own) in all.entries().into_iter().filter(|(_, own)| own.field("breaks").is_given()) {
         let (title, breaks) = (own.field("title").prose_or(id)?, id_of(own.field("breaks").string()?).leak());
-        let params = leaked([(id, 1)].into_iter().chain(values(&own.field("params"), specs)?));
-        twins.push(Twin { id, title, params, breaks });
+        let Values { params, node_numbers } = values(&own.field("params"), specs)?;
+        let params = leaked([(id, 1)].into_iter().chain(params.iter().copied()));
+        twins.push(Twin { id, title, params, node_numbers, breaks });
     }
     let mut conditional_params = vec![];
     for (id, own) in all.entries().into_iter().filter(|(_, own)| own.field("only").is_given()) {
@@ -85,22 +86,26 @@ pub(crate) fn numbers(all: &Reader<'_>, nodes: &[(String, u64)]) -> Result<Vec<u
     Ok(numbers)
 }
 
+/// The values that a scenario, a twin or the live cluster sets.
+pub(crate) struct Values {
+    pub(crate) params: &'static [(&'static str, u64)],
+    pub(crate) node_numbers: &'static [u64],
+}
+
 /// Parses an optional object that maps parameter ids to values, and validates it against `specs`.
-pub(crate) fn values(
-    all: &Reader<'_>,
-    specs: &'static [ParamSpec],
-) -> Result<Vec<(&'static str, u64)>, String> {
+pub(crate) fn values(all: &Reader<'_>, specs: &'static [ParamSpec]) -> Result<Values, String> {
     let list_key = specs.iter().any(node_numbers::is_taken_by).then_some(node_numbers::NAME);
     let mut values = vec![];
     for spec in named(all, specs, list_key)? {
         values.push((spec.id, value(all, &all.json[spec.id], spec)?));
     }
+    let mut numbers = vec![];
     if let Some(list) = list_key.and_then(|key| all.json.get(key)) {
         all.require(!all.field(node_numbers::SIZE).is_given(), "either “n” or “nodes”")?;
-        let items = node_numbers::parse(list.as_str().unwrap_or(&list.to_string()));
-        values.extend(items.map_err(|error| all.needs(&format!("valid values: {error}")))?);
+        let parsed = node_numbers::parse(list.as_str().unwrap_or(&list.to_string()));
+        numbers = parsed.map_err(|error| all.needs(&format!("valid values: {error}")))?;
     }
-    Ok(values)
+    Ok(Values { params: values.leak(), node_numbers: numbers.leak() })
 }
 
 /// A condition from a program's `only` key: the values that each listed parameter must have for a property or assumption to apply.

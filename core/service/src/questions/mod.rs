@@ -74,9 +74,8 @@ impl Question {
         if !self.with.is_empty() {
             set_params(&mut params, &self.with).map_err(invalid("with"))?;
         }
-        let params = params.changed().map(|(spec, value)| (spec.id.into(), value)).collect();
         let mut session =
-            entry.open(&Recipe { params, ..Recipe::new(entry.meta.slug) }).map_err(QuestionError::Open)?;
+            entry.open(&Recipe::new(entry.meta.slug).with_params(&params)).map_err(QuestionError::Open)?;
         let mut aliases = Aliases::default();
         aliases.play(&mut session, &self.start.join("\n"), START_STEPS_MAX).map_err(invalid("start"))?;
         Predicate::parse_with(&session, &self.condition, &aliases).map_err(invalid("condition"))?;

@@ -16,7 +16,6 @@ pub use statistics::{Grid, Statistics, json_number};
 pub use tally::Tally;
 
 use crate::{Status, Task};
-use playground_engine::param::node_numbers::declared_id;
 use playground_engine::recipe::Recipe;
 use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
@@ -51,12 +50,7 @@ impl Task for Sweep {
         let Request { run, overrides, seeds } = request;
         let entry = catalogue.find(&run.protocol).map_err(|error| error.to_string())?;
         let source = if run.length == 0 { Source::idle() } else { Source::commands(entry, &run)? };
-        let plan = Plan::new(
-            entry,
-            Recipe { params: overridden(&run.params, &overrides), ..run.start() },
-            source,
-            None,
-        )?;
+        let plan = Plan::new(entry, overridden(run.start(), &overrides), source, None)?;
         let report = plan.empty_report(seeds.end.saturating_sub(seeds.start));
         Ok(Self { plan, seeds, report })
     }
@@ -79,10 +73,11 @@ impl Task for Sweep {
     }
 }
 
-/// Returns a run's `params`, with `overrides` in place of the values of the same parameters.
-fn overridden(params: &[(String, u64)], overrides: &[(String, u64)]) -> Vec<(String, u64)> {
-    let kept = params
-        .iter()
-        .filter(|(id, _)| overrides.iter().all(|(other, _)| declared_id(other) != declared_id(id)));
-    kept.chain(overrides).cloned().collect()
+/// Returns `run` with `overrides` in place of the values of the same parameters.
+fn overridden(mut run: Recipe, overrides: &[(String, u64)]) -> Recipe {
+    for (id, _) in overrides {
+        run.reset_param(id);
+    }
+    run.params.extend_from_slice(overrides);
+    run
 }

@@ -6,9 +6,10 @@ use playground_engine::action::Command;
 use playground_engine::entry::Entry;
 pub use playground_engine::internal::param_named;
 use playground_engine::measure::digits::reject_thousands_separators;
-use playground_engine::param::{ParamKind, ParamSpec, Params};
+use playground_engine::param::{ParamKind, ParamSpec};
 use playground_engine::recipe::Recipe;
 use playground_engine::script::{RunText, set_params};
+use playground_engine::session::params_of;
 use playground_engine::view::MeasureView;
 use playground_program::Catalogue;
 
@@ -55,7 +56,7 @@ pub fn opening_of_text(catalogue: Catalogue, text: &str) -> Result<Recipe, Strin
 /// # Errors
 /// The parameters are invalid, or make a command impossible. The error is a clause.
 pub fn predict(entry: &Entry, run: &Recipe, overrides: &[(String, u64)]) -> Result<Vec<MeasureView>, String> {
-    let start = Recipe { params: overridden(&run.params, overrides), ..opening(run) };
+    let start = overridden(opening(run), overrides);
     let limits = unbounded::exceeded(entry, &start.params);
     let mut readings = if limits.is_empty() {
         entry.open(&start).map_err(|error| error.to_string())?.measures().values
@@ -68,7 +69,7 @@ pub fn predict(entry: &Entry, run: &Recipe, overrides: &[(String, u64)]) -> Resu
 
 /// Returns whether a parameter of `run`, under `overrides`, is too large to simulate.
 pub fn is_too_large(entry: &Entry, run: &Recipe, overrides: &[(String, u64)]) -> bool {
-    !unbounded::exceeded(entry, &overridden(&run.params, overrides)).is_empty()
+    !unbounded::exceeded(entry, &overridden(run.start(), overrides).params).is_empty()
 }
 
 /// Returns `run` with the settings in `text`, such as `n 1024, bits 32`, within the ranges of [`formula_params`].
@@ -76,15 +77,11 @@ pub fn is_too_large(entry: &Entry, run: &Recipe, overrides: &[(String, u64)]) ->
 /// # Errors
 /// `text` is malformed, or contains an invalid setting.
 pub fn with_settings(entry: &Entry, run: &Recipe, text: &str) -> Result<Recipe, String> {
-    let mut params = Params::defaults(formula_params(entry));
-    for (id, value) in &run.params {
-        params.set(id, *value).map_err(|error| error.to_string())?;
-    }
+    let mut params = params_of(run, formula_params(entry)).map_err(|error| error.to_string())?;
     if !text.trim().is_empty() {
         set_params(&mut params, text).map_err(|error| error.text)?;
     }
-    let params = params.changed().map(|(spec, value)| (spec.id.into(), value)).collect();
-    Ok(Recipe { params, ..run.clone() })
+    Ok(run.clone().with_params(&params))
 }
 
 /// Parses values of a parameter, which commas separate. Each is a value, a range `A..=B`, or a range with a step, `A..=B:STEP`.

@@ -4,8 +4,9 @@ use playground_engine::action::Command;
 use playground_engine::entry::Entry;
 use playground_engine::kernel::LinkProfile;
 use playground_engine::measure::{Setting, digits};
-use playground_engine::param::{ParamKind, ParamSpec, Params};
+use playground_engine::param::{ParamKind, ParamSpec};
 use playground_engine::recipe::Recipe;
+use playground_engine::session::params_of;
 use playground_engine::view::MeasureView;
 use playground_program::Program;
 use std::sync::{Mutex, PoisonError};
@@ -62,10 +63,7 @@ pub(super) fn predict(
     start: &Recipe,
     limits: &[(String, u64)],
 ) -> Result<Vec<MeasureView>, String> {
-    let mut params = Params::defaults(formula_params(entry));
-    for (id, value) in &start.params {
-        params.set(id, *value).map_err(|error| error.to_string())?;
-    }
+    let params = params_of(start, formula_params(entry)).map_err(|error| error.to_string())?;
     if !params.node_numbers().is_empty() {
         return Err("beyond the simulated range, wanted a number of nodes, not a list".into());
     }
@@ -75,7 +73,7 @@ pub(super) fn predict(
         Some(program) => program.check_unbounded(&params).map_err(|error| error.to_string())?,
         // Use the largest possible run only to check whether a formula applies to the faulty variants. The values
         // predicted for that run are discarded.
-        None => template.params = super::overridden(&start.params, limits),
+        None => template.params = super::overridden(start.start(), limits).params,
     }
     let affected = affected_measures(entry, start, limits)?;
     let latency = LinkProfile::default().latency;
@@ -116,7 +114,7 @@ fn affected_measures(
              choose the protocol alone, or a run that starts without faults or link settings"
             .into());
     }
-    let largest = Recipe { params: super::overridden(&start.params, limits), ..start.clone() };
+    let largest = super::overridden(start.clone(), limits);
     let after = entry.open(&largest).map_err(|error| error.to_string())?.measures().values;
     let plain = Recipe { commands: vec![], length: 0, ..largest };
     let before = entry.open(&plain).map_err(|error| error.to_string())?.measures().values;

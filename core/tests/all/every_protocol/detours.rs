@@ -45,7 +45,12 @@ fn with_other_parameter(entry: &Entry, recipe: &Recipe, chance: &mut Chance) -> 
         params.retain(|(id, _)| id != spec.id);
         params.push((spec.id.into(), value));
     }
-    Recipe { params, seed: chance.below(1_000), ..Recipe::new(entry.meta.slug) }
+    Recipe {
+        params,
+        node_numbers: recipe.node_numbers.clone(),
+        seed: chance.below(1_000),
+        ..Recipe::new(entry.meta.slug)
+    }
 }
 
 /// Gives random commands, and stops at the first step whose screen contradicts itself.

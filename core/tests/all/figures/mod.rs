@@ -113,18 +113,18 @@ fn figures_survive_random_faults_and_extreme_parameters() {
         let extremes = entry.meta.params.iter().flat_map(|spec| {
             let (least, most) = spec.bounds();
             // Chord refuses a ring that is too small for its nodes. The case of `spare` also covers the largest ring.
-            let needed: &[(&str, u64)] = match (entry.meta.slug, spec.id) {
-                ("chord", "bits") => &[("n.01", 0), ("n.02", 7)],
-                ("chord", "spare") => &[("n.01", 0), ("n.02", 7), ("n.03", 65_535), ("bits", 16)],
-                _ => &[],
+            let (numbers, needed): (&[u64], &[(&str, u64)]) = match (entry.meta.slug, spec.id) {
+                ("chord", "bits") => (&[0, 7], &[]),
+                ("chord", "spare") => (&[0, 7, 65_535], &[("bits", 16)]),
+                _ => (&[], &[]),
             };
             [least, most].map(|value| {
                 let all = needed.iter().copied().chain([(spec.id, value)]);
-                Vec::from_iter(all.map(|(id, value)| (id.to_owned(), value)))
+                (Vec::from_iter(all.map(|(id, value)| (id.to_owned(), value))), numbers.to_vec())
             })
         });
-        for (seed, params) in (1..).zip(extremes) {
-            let recipe = Recipe { params, seed, ..Recipe::new(entry.meta.slug) };
+        for (seed, (params, node_numbers)) in (1..).zip(extremes) {
+            let recipe = Recipe { params, node_numbers, seed, ..Recipe::new(entry.meta.slug) };
             let mut session = entry.open(&recipe).unwrap();
             let (count, mut chance) = (session.figures().len(), Chance::new(seed));
             for _ in 0..6 {

@@ -67,7 +67,7 @@ fn write_system(out: &mut Markdown, entry: &Entry) {
     out.paragraph(&format!("**{}** {}", escape(meta.question), escape(meta.summary)));
     out.raw(&html::figure(meta));
     out.paragraph(&locations(meta));
-    let mut guarantees = guarantees(entry, &[]);
+    let mut guarantees = guarantees(entry, &Recipe::new(meta.slug));
     guarantees.retain(|own| own.cases.iter().any(|case| lists_property(meta.slug, own.id, case.text)));
     let cases = guarantees
         .iter()

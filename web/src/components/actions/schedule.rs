@@ -39,11 +39,12 @@ fn ScheduleForm() -> Html {
     let chosen = use_state(|| None::<u64>);
     let reset_chosen = chosen.setter();
     use_change(run.id, move |_| reset_chosen.set(None));
-    let mut params = run.recipe.params.clone();
+    let mut start = Recipe { names: run.recipe.names.clone(), ..Recipe::new(run.entry.meta.slug) }
+        .with_params_of(&run.recipe);
     let choice = run.entry.meta.params.iter().find_map(|spec| {
         let ParamKind::Choice { .. } = spec.kind else { return None };
-        let value = chosen.unwrap_or_else(|| value_of(spec, &params));
-        params = with_value(&params, spec, value);
+        let value = chosen.unwrap_or_else(|| value_of(spec, &start));
+        start = with_value(&start, spec, value);
         let options = SelectOption::numbered(choice_labels(spec));
         let set_chosen = chosen.setter();
         let on_change = Callback::from(move |value: String| set_chosen.set(value.parse().ok()));
@@ -54,7 +55,6 @@ fn ScheduleForm() -> Html {
             </>
         })
     });
-    let start = Recipe { params, names: run.recipe.names.clone(), ..Recipe::new(run.entry.meta.slug) };
     let (class, message) = match (task.result().as_deref(), task.phase().error()) {
         (Some(Err(error)), _) => ("lost", capitalised(error)),
         (_, Some(error)) => ("lost", capitalised(&error)),

@@ -42,14 +42,16 @@ pub fn Chooser() -> Html {
 
 /// Renders a check box that reruns the run with a twin's broken rule, and a button for the scenario in which it fails.
 fn twin_item(twin: &'static Twin, run: &RunState, dispatcher: &Dispatcher) -> Html {
-    let overrides = &run.recipe.params;
     let is_on = twin.params.iter().all(|(id, value)| {
-        run.entry.meta.params.iter().any(|spec| spec.id == *id && value_of(spec, overrides) == *value)
+        run.entry.meta.params.iter().any(|spec| spec.id == *id && value_of(spec, &run.recipe) == *value)
     });
-    let mut toggled = overrides.clone();
-    toggled.retain(|(id, _)| !twin.params.iter().any(|(twin_id, _)| id == twin_id));
+    let mut toggled = run.recipe.start();
+    toggled.params.retain(|(id, _)| !twin.params.iter().any(|(twin_id, _)| id == twin_id));
+    if !twin.node_numbers.is_empty() {
+        toggled.node_numbers = if is_on { vec![] } else { twin.node_numbers.into() };
+    }
     if !is_on {
-        toggled.extend(twin.params.iter().map(|(id, value)| ((*id).to_owned(), *value)));
+        toggled.params.extend(twin.params.iter().map(|(id, value)| ((*id).to_owned(), *value)));
     }
     html! {
         <li>

@@ -23,11 +23,11 @@ pub(super) fn LiveSettings() -> Html {
     // A size that is one of the switches already has a list above the picture.
     let size = meta.params.iter().find(|spec| spec.id == SIZE && !meta.switches.contains(&SIZE));
     let size_list = |spec: &'static ParamSpec| {
-        let (params, (min, max)) = (run.recipe.params.clone(), spec.bounds());
-        let current = value_of(spec, &params);
+        let (start, (min, max)) = (run.recipe.start(), spec.bounds());
+        let current = value_of(spec, &start);
         let sizes: BTreeSet<u64> = (min..=max).take(SIZES_MAX).chain([current]).collect();
         let options = sizes.into_iter().map(|size| (size, size.to_string()));
-        let on_change = dispatcher.reform(move |size| RunAction::Rerun(with_value(&params, spec, size)));
+        let on_change = dispatcher.reform(move |size| RunAction::Rerun(with_value(&start, spec, size)));
         html! { <label>{ spec.title }<Select ..SelectProps::of(spec.title, options, current, on_change) /></label> }
     };
     html! {

@@ -35,7 +35,8 @@ pub fn Switches() -> Html {
 /// The contents of the form. Refused contents stay in the form, so that a change to another field can make them valid.
 #[derive(Clone)]
 struct Draft {
-    overrides: Vec<(String, u64)>,
+    /// A recipe with the parameters of the form.
+    settings: Recipe,
     /// The text in the field for node numbers.
     numbers: String,
     /// The id of the field that was changed last.
@@ -45,24 +46,21 @@ struct Draft {
 }
 
 impl Draft {
-    fn new(overrides: Vec<(String, u64)>) -> Self {
-        let numbers = node_numbers::text_of(&overrides).unwrap_or_default();
-        Self { overrides, numbers, edited: "", refusal: None }
+    fn new(settings: Recipe) -> Self {
+        let numbers = node_numbers::text_of(&settings.node_numbers).unwrap_or_default();
+        Self { settings, numbers, edited: "", refusal: None }
     }
 
-    /// Returns the overrides with the typed node numbers, or the reason why the protocol of `run` refuses them.
-    fn checked(&self, run: &RunState) -> Result<Vec<(String, u64)>, String> {
-        let mut params = self.overrides.clone();
-        params.retain(|(id, _)| !node_numbers::is_item(id));
+    /// Returns the settings with the typed node numbers, or the reason why the protocol of `run` refuses them.
+    fn checked(&self, run: &RunState) -> Result<Recipe, String> {
+        let mut start = Recipe { params: self.settings.params.clone(), ..Recipe::new(run.entry.meta.slug) };
         if !self.numbers.trim().is_empty() {
-            let items = node_numbers::parse(&self.numbers)
+            start.reset_param(node_numbers::SIZE);
+            start.node_numbers = node_numbers::parse(&self.numbers)
                 .map_err(|_| format!("wanted {}", node_numbers::wanted(&self.numbers)))?;
-            params.retain(|(id, _)| id != node_numbers::SIZE);
-            params.extend(items.into_iter().map(|(id, number)| (id.to_owned(), number)));
         }
-        let start = Recipe { params, ..Recipe::new(run.entry.meta.slug) };
         run.entry.open(&start).map_err(|error| error.to_string())?;
-        Ok(start.params)
+        Ok(start)
     }
 
     /// Renders the refusal, if the field `id` has caused it.
@@ -78,21 +76,22 @@ pub(super) fn ParamsForm() -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());
     let numbers_input = use_node_ref();
     let refused = use_state(|| None::<Draft>);
-    let draft = (*refused).clone().unwrap_or_else(|| Draft::new(run.recipe.params.clone()));
+    let draft = (*refused).clone().unwrap_or_else(|| Draft::new(run.recipe.start()));
     let setter = refused.setter();
-    use_effect_with((run.entry.meta.slug, run.recipe.params.clone()), move |_| setter.set(None));
+    let applied = Recipe::new(run.entry.meta.slug).with_params_of(&run.recipe);
+    use_effect_with(applied, move |_| setter.set(None));
     let on_edit = {
         let run = run.clone();
         let rerun = dispatcher.reform(RunAction::Rerun);
         Callback::from(move |draft: Draft| match draft.checked(&run) {
-            Ok(params) => {
+            Ok(settings) => {
                 refused.set(None);
-                rerun.emit(params);
+                rerun.emit(settings);
             }
             Err(why) => refused.set(Some(Draft { refusal: Some(why), ..draft })),
         })
     };
-    let mut hidden = ignored_params(run.entry, &draft.overrides);
+    let mut hidden = ignored_params(run.entry, &draft.settings);
     hidden.extend((!draft.numbers.trim().is_empty()).then_some(node_numbers::SIZE));
     let groups = GROUPS.into_iter().filter_map(|(group, title)| {
         let mut rows = vec![];
@@ -142,7 +141,7 @@ fn numbers_row(field: NumbersField, input: &NodeRef, draft: &Draft, on_edit: &Ca
 
 /// Renders one of the [`Switches`]. A number offers only the values that its bound allows.
 fn switch(spec: &'static ParamSpec, run: &RunState, dispatcher: &Dispatcher) -> Html {
-    let value = value_of(spec, &run.recipe.params);
+    let value = value_of(spec, &run.recipe);
     let set_value = value_setter(spec, run, dispatcher);
     let effective = |value| apply_bound(spec, value, run).map_or(value, |(effective, _)| effective);
     let options = match spec.kind {
@@ -165,10 +164,10 @@ fn switch(spec: &'static ParamSpec, run: &RunState, dispatcher: &Dispatcher) -> 
 
 /// Renders a parameter's field with its help, the effect of its bound, and the protocol's advice on its value.
 fn param_row(spec: &'static ParamSpec, run: &RunState, draft: &Draft, on_edit: &Callback<Draft>) -> Html {
-    let value = value_of(spec, &draft.overrides);
+    let value = value_of(spec, &draft.settings);
     let draft = draft.clone();
     let set_value = on_edit.reform(move |value: u64| Draft {
-        overrides: with_value(&draft.overrides, spec, value),
+        settings: with_value(&draft.settings, spec, value),
         edited: spec.id,
         ..draft.clone()
     });
@@ -236,12 +235,12 @@ fn value_select(spec: &ParamSpec, options: Vec<SelectOption>, value: u64, on_cha
 /// Returns a callback that reruns the run with another value for this parameter.
 fn value_setter(spec: &'static ParamSpec, run: &RunState, dispatcher: &Dispatcher) -> Callback<u64> {
     let recipe = run.recipe.clone();
-    dispatcher.reform(move |value| RunAction::Rerun(with_value(&recipe.params, spec, value)))
+    dispatcher.reform(move |value| RunAction::Rerun(with_value(&recipe, spec, value)))
 }
 
 /// If another parameter limits the parameter `spec`, returns `value` clamped to that limit, and the other parameter's title.
 fn apply_bound(spec: &ParamSpec, value: u64, run: &RunState) -> Option<(u64, &'static str)> {
     let bound = spec.bound?;
     let other = run.entry.meta.params.iter().find(|other| other.id == bound.other())?;
-    Some((bound.taken(value, value_of(other, &run.recipe.params)), other.title))
+    Some((bound.taken(value, value_of(other, &run.recipe)), other.title))
 }

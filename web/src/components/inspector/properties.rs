@@ -8,6 +8,7 @@ use crate::state::{LayoutAction, Scene, SidePanel, use_dispatcher, use_run, use_
 use crate::ui::side;
 use playground_engine::entry::Entry;
 use playground_engine::internal::{Guarantee, guarantees, needed_assumptions};
+use playground_engine::recipe::Recipe;
 use playground_engine::session::{MARKS_MAX, Session};
 use playground_engine::view::{AnomalyView, PropertyView, Standing};
 use playground_program::listing::{
@@ -22,9 +23,11 @@ use yew::prelude::*;
 #[component]
 pub fn PropertyList() -> Html {
     let (scene, run) = (use_scene(), use_run());
-    let params = scene.session.borrow().recipe().params;
-    let all = use_memo((scene.meta.slug, params), |(slug, params)| {
-        crate::protocols::find(slug).map(|entry| guarantees(entry, params)).unwrap_or_default()
+    let settings = Recipe::new(scene.meta.slug).with_params_of(&scene.session.borrow().recipe());
+    let all = use_memo(settings, |settings| {
+        crate::protocols::find(&settings.protocol)
+            .map(|entry| guarantees(entry, settings))
+            .unwrap_or_default()
     });
     let findings = &listed_findings(scene.meta.slug, &run.findings);
     let (requests, has_later_requests) = scene.session.borrow().stored_unanswered_requests();

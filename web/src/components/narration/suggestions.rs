@@ -4,6 +4,7 @@ use crate::playback::params::{describe_value, value_of, with_value};
 use crate::state::{Dispatcher, RunAction, RunState};
 use playground_engine::entry::Entry;
 use playground_engine::param::{ParamKind, ParamSpec};
+use playground_engine::recipe::Recipe;
 use playground_engine::scenario::Scenario;
 use yew::prelude::*;
 
@@ -24,11 +25,11 @@ pub(super) fn suggestion_buttons(run: &RunState, dispatcher: &Dispatcher) -> Htm
         let class = classes!("button", "suggestion", is_next.then_some("next"));
         html! { <button type="button" {class} title={label.clone()} onclick={dispatcher.callback(action)}>{ label }</button> }
     };
-    suggestions(run.entry, run.scenario, &run.recipe.params).into_iter().map(button).collect()
+    suggestions(run.entry, run.scenario, &run.recipe).into_iter().map(button).collect()
 }
 
 /// Returns the next scenario, a switch and a twin. Further scenarios stand in for what the protocol does not have.
-fn suggestions(entry: &Entry, current: Option<&Scenario>, overrides: &[(String, u64)]) -> Vec<Suggestion> {
+fn suggestions(entry: &Entry, current: Option<&Scenario>, run: &Recipe) -> Vec<Suggestion> {
     let position =
         current.and_then(|current| entry.scenarios.iter().position(|other| other.id == current.id));
     let (earlier, later) = match position {
@@ -42,9 +43,9 @@ fn suggestions(entry: &Entry, current: Option<&Scenario>, overrides: &[(String, 
         let (first, is_next) = (others.remove(0), !later.is_empty());
         list.push(Suggestion { is_next, ..open(if is_next { "Next: " } else { "" }, first.title, first) });
     }
-    list.extend(other_switch_value(entry, overrides));
+    list.extend(other_switch_value(entry, run));
     let twin = others.iter().enumerate().find_map(|(index, scenario)| {
-        let is_on = |id: &str| overrides.iter().any(|(own, value)| own == id && *value != 0);
+        let is_on = |id: &str| run.params.iter().any(|(own, value)| own == id && *value != 0);
         let mut twins = entry.meta.twins.iter().filter(|twin| !is_on(twin.id));
         Some((index, twins.find(|twin| entry.shows(twin).is_some_and(|shown| shown.id == scenario.id))?))
     });
@@ -65,13 +66,13 @@ fn open(prefix: &str, title: &str, scenario: &Scenario) -> Suggestion {
 }
 
 /// Suggests another value of the first switch that is not a number, or else of the last: the first number is the cluster's size.
-fn other_switch_value(entry: &Entry, overrides: &[(String, u64)]) -> Option<Suggestion> {
+fn other_switch_value(entry: &Entry, run: &Recipe) -> Option<Suggestion> {
     let meta = entry.meta;
     let switches: Vec<&ParamSpec> =
         meta.params.iter().filter(|spec| meta.switches.contains(&spec.id)).collect();
     let spec =
         *switches.iter().find(|spec| !matches!(spec.kind, ParamKind::Number { .. })).or(switches.last())?;
-    let current = value_of(spec, overrides);
+    let current = value_of(spec, run);
     let value = match spec.kind {
         ParamKind::Flag { .. } => u64::from(current == 0),
         ParamKind::Choice { options, .. } => (current + 1) % options.len() as u64,
@@ -80,7 +81,7 @@ fn other_switch_value(entry: &Entry, overrides: &[(String, u64)]) -> Option<Sugg
     };
     (value != current).then(|| Suggestion {
         label: format!("Rerun with {}", describe_value(spec, value)),
-        action: RunAction::Rerun(with_value(overrides, spec, value)),
+        action: RunAction::Rerun(with_value(run, spec, value)),
         is_next: false,
     })
 }
@@ -94,8 +95,10 @@ mod tests {
     fn every_run_has_at_least_two_different_things_to_try() {
         for entry in catalogue() {
             for current in entry.scenarios.iter().map(Some).chain([None]) {
-                let actions: Vec<_> =
-                    suggestions(entry, current, &[]).into_iter().map(|each| each.action).collect();
+                let actions: Vec<_> = suggestions(entry, current, &Recipe::new(entry.meta.slug))
+                    .into_iter()
+                    .map(|each| each.action)
+                    .collect();
                 let itself = current.map(|scenario| RunAction::OpenScenario(scenario.id.into()));
                 assert!(actions.len() >= 2, "{}", entry.meta.slug);
                 for (index, action) in actions.iter().enumerate() {
@@ -112,7 +115,7 @@ mod tests {
     fn the_next_button_leads_through_all_scenarios() {
         for entry in catalogue() {
             for pair in entry.scenarios.windows(2) {
-                let first = suggestions(entry, Some(&pair[0]), &[]).remove(0);
+                let first = suggestions(entry, Some(&pair[0]), &Recipe::new(entry.meta.slug)).remove(0);
                 assert_eq!((first.is_next, first.action), (true, RunAction::OpenScenario(pair[1].id.into())));
             }
         }
@@ -120,8 +123,9 @@ mod tests {
 
     #[test]
     fn a_number_is_lowered_and_a_twin_is_offered() {
-        let list = suggestions(find("quorum").unwrap(), None, &[("w".into(), 2)]);
-        assert_eq!(list[1].action, RunAction::Rerun(vec![("w".into(), 1)]));
+        let with_w = |w| Recipe { params: vec![("w".into(), w)], ..Recipe::new("quorum") };
+        let list = suggestions(find("quorum").unwrap(), None, &with_w(2));
+        assert_eq!(list[1].action, RunAction::Rerun(with_w(1)));
         assert!(list[2].label.starts_with("Faulty variant: "), "{}", list[2].label);
     }
 }

@@ -54,8 +54,8 @@ pub(super) fn exercise_button(run: &RunState) -> Html {
         "clocks" => exercise_link("Draw a diagram, or practise clocks", "button", Kind::Diagram, None),
         "quorum" => {
             let sizes = meta.params.iter().filter(|spec| meta.switches.contains(&spec.id));
-            let lines = sizes
-                .map(|spec| format!("{} = {}\n", spec.id.to_uppercase(), value_of(spec, &run.recipe.params)));
+            let lines =
+                sizes.map(|spec| format!("{} = {}\n", spec.id.to_uppercase(), value_of(spec, &run.recipe)));
             exercise_link(
                 "Availability",
                 "button",

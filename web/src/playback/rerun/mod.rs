@@ -45,24 +45,24 @@ impl From<OpenError> for RerunError {
 ///
 /// # Errors
 /// The parameters are invalid, or the new run is too long for a link.
-pub fn rerun(run: &Run, params: Vec<(String, u64)>) -> Result<Rerun, RerunError> {
+pub fn rerun(run: &Run, settings: &Recipe) -> Result<Rerun, RerunError> {
     let (meta, frame) = (run.entry.meta, &run.frame);
-    let is_changed = |spec: &ParamSpec| value_of(spec, &params) != value_of(spec, &run.recipe.params);
+    let is_changed = |spec: &ParamSpec| value_of(spec, settings) != value_of(spec, &run.recipe);
     let changes_extra = meta.params.iter().any(|spec| spec.kind == node_numbers::EXTRA && is_changed(spec));
-    if changes_extra || node_numbers::text_of(&params) != node_numbers::text_of(&run.recipe.params) {
-        let start = Recipe { params, ..run.recipe.start() };
+    if changes_extra || settings.node_numbers != run.recipe.node_numbers {
+        let start = run.recipe.start().with_params_of(settings);
         let message = "Started a new run, because the nodes have changed.".into();
         return Ok(Rerun { run: Run::open(&start, Some(0))?, message, is_by_time: false });
     }
     let changes_switch = meta.params.iter().any(|spec| meta.switches.contains(&spec.id) && is_changed(spec));
     let changes = meta.params.iter().filter(|spec| is_changed(spec));
-    let changes: Vec<_> = changes.map(|spec| describe_value(spec, value_of(spec, &params))).collect();
+    let changes: Vec<_> = changes.map(|spec| describe_value(spec, value_of(spec, settings))).collect();
     let changes = if changes.is_empty() { "the same settings".into() } else { changes.join(" and ") };
     let original = original_recipe(run);
     let timed =
-        changes_switch.then(|| replay::by_time(run.entry, &original, &params, Ties::After, STEPS_MAX));
+        changes_switch.then(|| replay::by_time(run.entry, &original, settings, Ties::After, STEPS_MAX));
     let Some(ByTime { mut session, left_out, .. }) = timed.flatten() else {
-        return rerun_by_steps(run, &params, &changes);
+        return rerun_by_steps(run, settings, &changes);
     };
     let recipe = session.recipe();
     if !fits_link(&recipe) {
@@ -79,10 +79,10 @@ pub fn rerun(run: &Run, params: Vec<(String, u64)>) -> Result<Rerun, RerunError>
     Ok(Rerun { run: new_run, message: describe(&changes, left_out), is_by_time: true })
 }
 
-/// Returns a recipe under other parameter overrides, with each command at its time, and the number of commands that were left
-/// out. Returns `None` if the parameters are invalid, or either run is too long to replay at once.
-pub fn with_same_times(entry: &Entry, recipe: &Recipe, params: &[(String, u64)]) -> Option<(Recipe, u64)> {
-    let replayed = replay::by_time(entry, recipe, params, Ties::Kept, STEPS_MAX)?;
+/// Returns a recipe under the parameters and node numbers of `settings`, with each command at its time, and the number of commands
+/// that were left out. Returns `None` if the parameters are invalid, or either run is too long to replay at once.
+pub fn with_same_times(entry: &Entry, recipe: &Recipe, settings: &Recipe) -> Option<(Recipe, u64)> {
+    let replayed = replay::by_time(entry, recipe, settings, Ties::Kept, STEPS_MAX)?;
     Some((replayed.session.recipe(), replayed.left_out)).filter(|(recipe, _)| fits_link(recipe))
 }
 
@@ -97,9 +97,9 @@ fn original_recipe(run: &Run) -> Recipe {
     }
 }
 
-fn rerun_by_steps(run: &Run, params: &[(String, u64)], changes: &str) -> Result<Rerun, RerunError> {
+fn rerun_by_steps(run: &Run, settings: &Recipe, changes: &str) -> Result<Rerun, RerunError> {
     let ByStep { mut recipe, left_out, missing_node, .. } =
-        replay::by_step(run.entry, &run.session.borrow(), params)?;
+        replay::by_step(run.entry, &run.session.borrow(), settings)?;
     let mut cut_short = missing_node.map(|name| (recipe.length, format!("there is no {name}")));
     if !fits_link(&recipe) {
         return Err(RerunError::LinkFull);

@@ -379,7 +379,9 @@ fn find_scenario(entry: &'static Entry, recipe: &Recipe) -> Option<(&'static Sce
     }
     let has_same_setup = |scenario: &&Scenario| {
         let params = recipe.params.iter().map(|(id, value)| (id.as_str(), *value));
-        recipe.seed == scenario.seed && params.eq(scenario.params.iter().copied())
+        recipe.seed == scenario.seed
+            && params.eq(scenario.params.iter().copied())
+            && recipe.node_numbers == scenario.node_numbers
     };
     entry.scenarios.iter().filter(has_same_setup).find_map(|scenario| {
         let played = entry.scenario(scenario.id).ok()?.session;

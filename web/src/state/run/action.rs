@@ -7,6 +7,7 @@ use crate::playback::Zoom;
 use crate::playback::speed::Speed;
 use playground_engine::action::Command;
 use playground_engine::protocol::MainAction;
+use playground_engine::recipe::Recipe;
 use playground_engine::script::Aliases;
 use std::rc::Rc;
 
@@ -69,8 +70,8 @@ pub enum RunAction {
         /// The link of the whole run that the search found.
         link: String,
     },
-    /// Reruns the run with these parameter overrides. A live cluster starts anew.
-    Rerun(Vec<(String, u64)>),
+    /// Reruns the run with the parameters and node numbers of this recipe. A live cluster starts anew.
+    Rerun(Recipe),
     /// Opens an empty run with the current parameters and this seed.
     RestartWithSeed(u64),
     /// Opens an empty run with the current parameters and a random seed.

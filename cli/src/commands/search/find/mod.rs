@@ -166,7 +166,7 @@ pub(super) fn search(
     (whole.options.shard, whole.options.shards) = (0, 1);
     let search = Identity {
         version: env!("CARGO_PKG_VERSION").into(),
-        start: format!("{}, from step {}", title(entry, &request.start.params), request.start.length),
+        start: format!("{}, from step {}", title(entry, &request.start), request.start.length),
         condition: request.query.condition.clone(),
         request: format!("{:016x}", Fingerprint::of(&json!(whole).to_string())),
     };

@@ -3,7 +3,6 @@
 use super::Finder;
 use crate::search::Widening;
 use playground_engine::entry::Entry;
-use playground_engine::param::node_numbers;
 use playground_engine::recipe::Recipe;
 
 /// The id of the parameter for the number of servers.
@@ -14,7 +13,9 @@ const SIZES: [u64; 2] = [3, 4];
 /// Returns a copy of `start` for each of [`SIZES`] below the default, and a copy that also sets limits such as `entries-max` to
 /// their minimum. Returns no copies if `start` is past step 0 or sets the size. A limit that `start` sets is not changed.
 pub(super) fn smaller_starts(entry: &Entry, start: &Recipe) -> Vec<Recipe> {
-    let is_set = |id: &str| start.params.iter().any(|(own, _)| node_numbers::declared_id(own) == id);
+    let is_set = |id: &str| {
+        start.params.iter().any(|(own, _)| own == id) || id == SIZE && !start.node_numbers.is_empty()
+    };
     let mut free = entry.meta.params.iter().filter(|spec| start.length == 0 && !is_set(spec.id));
     let limits = free.clone().filter(|spec| Widening::is_limit(spec.id));
     let limits = Vec::from_iter(limits.map(|spec| (spec.id.to_owned(), spec.bounds().0)));

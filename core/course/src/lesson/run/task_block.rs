@@ -11,10 +11,9 @@ use crate::lesson::grader::{GoalStatus, Grade, Grader, Problem, truncated};
 use crate::lesson::task::{self, Loss, Protection, Solution, Task};
 use crate::slides::describe_actions;
 use playground_analysis::search::unseen_negations;
-use playground_engine::param::Params;
 use playground_engine::recipe::Recipe;
 use playground_engine::script::{Predicate, set_params};
-use playground_engine::session::Session;
+use playground_engine::session::{Session, params_of};
 use playground_program::Catalogue;
 
 /// Number of extra steps simulated to see whether a task's goal is reached without any action, or after the sample solution ends.
@@ -172,17 +171,12 @@ impl LessonRun {
 
     /// Parses the protocol parameters in a `protection:` field, and replays the lesson's run so far with them applied.
     fn protection(&self, field: &Field) -> Result<Protection, Diagnostic> {
-        let (run, mut params) = (self.recipe(), Params::defaults(self.session.meta().params));
-        run.params
-            .iter()
-            .try_for_each(|(id, value)| params.set(id, *value))
+        let run = self.recipe();
+        let before = params_of(&run, self.session.meta().params)
             .map_err(|error| field.position.error(error.to_string()))?;
-        let changed = |params: &Params| {
-            params.changed().map(|(spec, value)| (spec.id.to_owned(), value)).collect::<Vec<_>>()
-        };
-        let before = changed(&params);
+        let mut params = before.clone();
         set_params(&mut params, &field.value).map_err(|error| field.position.error(error.text))?;
-        if changed(&params) == before {
+        if params == before {
             return Err(field
                 .position
                 .error("the run has these settings already: name those that switch the protecting rule on"));
@@ -190,8 +184,7 @@ impl LessonRun {
         let unplayable = |why| {
             field.position.error(format!("the run so far cannot be replayed with these settings: {why}"))
         };
-        let session =
-            open_recipe(self.catalogue, &Recipe { params: changed(&params), ..run }).map_err(unplayable)?;
+        let session = open_recipe(self.catalogue, &run.with_params(&params)).map_err(unplayable)?;
         let start = session.recipe_here();
         match link_overflow(&start) {
             Some((_, why)) => Err(field.position.error(why)),

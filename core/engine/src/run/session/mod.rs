@@ -354,6 +354,7 @@ pub fn params_of(recipe: &Recipe, specs: &'static [ParamSpec]) -> Result<Params,
     for (id, value) in &recipe.params {
         params.set(id, *value).map_err(OpenError::Param)?;
     }
+    params.set_node_numbers(&recipe.node_numbers).map_err(OpenError::Param)?;
     Ok(params)
 }
 

@@ -25,6 +25,7 @@ impl Session {
         Recipe {
             protocol: self.world.meta().slug.into(),
             params: self.params.changed().map(|(spec, value)| (spec.id.into(), value)).collect(),
+            node_numbers: self.params.node_numbers().into(),
             revision: REVISION,
             names: self.names.for_recipe(),
             seed: self.seed,

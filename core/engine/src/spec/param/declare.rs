@@ -137,7 +137,7 @@ macro_rules! params {
     (@kind $flag:ident [] [] [] $extra:tt) => { $crate::param::ParamKind::Flag { default: false } };
 
     (@twin twin [$id:literal, $title:literal], [breaks $property:literal], [$(($other:literal, $value:literal)),*]) => {
-        Some($crate::protocol::Twin { id: $id, title: $title, params: &[($id, 1) $(, ($other, $value))*], breaks: $property })
+        Some($crate::protocol::Twin { id: $id, title: $title, params: &[($id, 1) $(, ($other, $value))*], node_numbers: &[], breaks: $property })
     };
     (@twin $kind:ident $words:tt, $extra:tt, $with:tt) => { None };
 }
@@ -156,7 +156,7 @@ pub const fn twins_among(all: &[Option<Twin>]) -> usize {
 /// Returns the `Some` entries, in order.
 #[doc(hidden)]
 pub const fn only_twins<const COUNT: usize>(all: &[Option<Twin>]) -> [Twin; COUNT] {
-    let mut out = [Twin { id: "", title: "", params: &[], breaks: "" }; COUNT];
+    let mut out = [Twin { id: "", title: "", params: &[], node_numbers: &[], breaks: "" }; COUNT];
     let (mut at, mut count) = (0, 0);
     while at < all.len() {
         if let Some(twin) = all[at] {
@@ -177,6 +177,8 @@ pub struct Twin {
     pub title: &'static str,
     /// The parameter values that enable it, applied over the defaults.
     pub params: &'static [(&'static str, u64)],
+    /// The node numbers that it needs, if any.
+    pub node_numbers: &'static [u64],
     /// Id of the property it breaks, or of the goal if it breaks only progress.
     pub breaks: &'static str,
 }

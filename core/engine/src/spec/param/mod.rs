@@ -258,14 +258,16 @@ impl fmt::Display for ParamError {
 impl std::error::Error for ParamError {}
 
 /// One value for each parameter of a protocol, each within its bounds.
-#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Params {
     specs: SpecList,
-    /// The value of each declared parameter, followed by the node numbers that the user has chosen.
+    /// The value of each declared parameter.
     values: Vec<u64>,
+    /// The node numbers that the user has chosen, if any.
+    node_numbers: Vec<u64>,
 }
 
-/// The declarations that a set of values belongs to. They are static, so equality and hashing ignore them.
+/// The declarations that a set of values belongs to. They are static, so equality ignores them.
 #[derive(Debug, Clone, Copy)]
 struct SpecList(&'static [ParamSpec]);
 
@@ -275,14 +277,15 @@ impl PartialEq for SpecList {
     }
 }
 impl Eq for SpecList {}
-impl std::hash::Hash for SpecList {
-    fn hash<H: std::hash::Hasher>(&self, _: &mut H) {}
-}
 
 impl Params {
     /// Returns every parameter at its default.
     pub fn defaults(specs: &'static [ParamSpec]) -> Self {
-        Self { specs: SpecList(specs), values: specs.iter().map(ParamSpec::default_value).collect() }
+        Self {
+            specs: SpecList(specs),
+            values: specs.iter().map(ParamSpec::default_value).collect(),
+            node_numbers: vec![],
+        }
     }
 
     /// Returns each parameter with its stored value, in declaration order. Unlike [`Params::get`], this applies no
@@ -291,16 +294,28 @@ impl Params {
         self.specs.0.iter().zip(self.values.iter().copied())
     }
 
-    /// Returns the parameters that differ from their defaults, followed by the parameters that store chosen node numbers.
+    /// Returns the parameters that differ from their defaults.
     pub fn changed(&self) -> impl Iterator<Item = (&'static ParamSpec, u64)> + '_ {
-        let numbers = node_numbers::ITEMS.iter().zip(self.node_numbers().iter().copied());
-        self.iter().filter(|(spec, value)| spec.default_value() != *value).chain(numbers)
+        self.iter().filter(|(spec, value)| spec.default_value() != *value)
     }
 
     /// Returns the node numbers that the user has chosen, if any.
     #[doc(hidden)]
     pub fn node_numbers(&self) -> &[u64] {
-        &self.values[self.specs.0.len()..]
+        &self.node_numbers
+    }
+
+    /// Sets the node numbers, without [checking](node_numbers::check) them. An empty list stands for no list.
+    ///
+    /// # Errors
+    /// If there are numbers, and the protocol takes none.
+    #[doc(hidden)]
+    pub fn set_node_numbers(&mut self, numbers: &[u64]) -> Result<(), ParamError> {
+        if !numbers.is_empty() && !self.takes_node_numbers() {
+            return Err(unknown(node_numbers::NAME));
+        }
+        self.node_numbers = numbers.into();
+        Ok(())
     }
 
     /// Returns the node numbers that parameters of the kind [`node_numbers::EXTRA`] name.
@@ -315,15 +330,12 @@ impl Params {
     /// # Errors
     /// If there is no such parameter, or the value is out of range.
     pub fn set(&mut self, id: &str, value: u64) -> Result<(), ParamError> {
-        // The list of node numbers grows only at its end.
-        let item_count = if self.takes_node_numbers() { self.node_numbers().len() + 1 } else { 0 };
-        let specs = self.specs.0.iter().chain(node_numbers::ITEMS.iter().take(item_count));
-        let (at, spec) = specs.enumerate().find(|(_, spec)| spec.id == id).ok_or_else(|| unknown(id))?;
+        let at = self.position(id)?;
+        let spec = &self.specs.0[at];
         let (min, max) = spec.bounds();
         if !(min..=max).contains(&value) {
             return Err(ParamError::Value { spec, given: value.to_string() });
         }
-        self.values.resize(self.values.len().max(at + 1), 0);
         self.values[at] = value;
         Ok(())
     }
@@ -371,10 +383,9 @@ impl Params {
     fn set_nodes(&mut self, text: &str) -> Result<(), ParamError> {
         let at = self.position(node_numbers::SIZE)?;
         let size = &self.specs.0[at];
-        let items = if node_numbers::is_list(text) { node_numbers::parse(text)? } else { vec![] };
-        self.values[at] = if items.is_empty() { size.parse(text)? } else { size.default_value() };
-        self.values.truncate(self.specs.0.len());
-        self.values.extend(items.into_iter().map(|(_, number)| number));
+        let numbers = if node_numbers::is_list(text) { node_numbers::parse(text)? } else { vec![] };
+        self.values[at] = if numbers.is_empty() { size.parse(text)? } else { size.default_value() };
+        self.node_numbers = numbers;
         Ok(())
     }
 

@@ -1,7 +1,7 @@
 //! Node numbers that the user chooses, as in `with nodes 3, 19, 35, 51`.
 //!
-//! A protocol opts in by giving its size parameter `n` the unit [`UNIT`]. Then `n` takes either a count or a list. A recipe holds only
-//! numbers, so it stores the sorted list as the parameters `n.01`, `n.02` and so on. No protocol declares these parameters.
+//! A protocol opts in by giving its size parameter `n` the unit [`UNIT`]. Then `n` takes either a count or a list. The sorted list is
+//! `Recipe::node_numbers`.
 //!
 //! A parameter of the kind [`EXTRA`] names one more node, as in `with spare 45`.
 
@@ -24,60 +24,44 @@ pub const NONE: u64 = NUMBER_MAX + 1;
 /// The kind of a parameter that holds a node's number or [`NONE`]. No program can declare this unit, because it has a space.
 pub const EXTRA: ParamKind = ParamKind::Number { min: 0, max: NONE, default: NONE, unit: "node number" };
 
-const fn spec(id: &'static str) -> ParamSpec {
-    let kind = ParamKind::Number { min: 0, max: NUMBER_MAX, default: 0, unit: "" };
-    ParamSpec { id, title: "Node numbers", help: "", kind, group: ParamGroup::Cluster, bound: None }
-}
-
-macro_rules! items {
-    ($($position:literal)*) => { [$(spec(concat!("n.", $position))),*] };
-}
-
-/// Stands for the whole list in errors.
-pub(super) static LIST: ParamSpec = spec(NAME);
-/// The parameter that stores each item of the list.
-pub(super) static ITEMS: [ParamSpec; 32] = items!(
-    "01" "02" "03" "04" "05" "06" "07" "08" "09" "10" "11" "12" "13" "14" "15" "16"
-    "17" "18" "19" "20" "21" "22" "23" "24" "25" "26" "27" "28" "29" "30" "31" "32"
-);
+/// Maximum length of the list.
+const COUNT_MAX: usize = 32;
+/// Stands for the list in errors.
+pub(super) static LIST: ParamSpec = ParamSpec {
+    id: NAME,
+    title: "Node numbers",
+    help: "",
+    kind: ParamKind::Number { min: 0, max: NUMBER_MAX, default: 0, unit: "" },
+    group: ParamGroup::Cluster,
+    bound: None,
+};
 
 /// Returns whether `spec` is a size parameter that also takes a list.
 pub fn is_taken_by(spec: &ParamSpec) -> bool {
     spec.id == SIZE && matches!(spec.kind, ParamKind::Number { unit: UNIT, .. })
 }
 
-/// Returns whether the parameter `id` stores an item of the list.
-pub fn is_item(id: &str) -> bool {
-    ITEMS.iter().any(|item| item.id == id)
+/// Formats a list, as in `3, 19, 35`. Returns `None` if it is empty.
+pub fn text_of(numbers: &[u64]) -> Option<String> {
+    (!numbers.is_empty()).then(|| text(numbers))
 }
 
-/// Returns [`SIZE`] for an item of the list, and any other `id` unchanged. Callers use this to drop the list when `n` is set.
-pub fn declared_id(id: &str) -> &str {
-    if is_item(id) { SIZE } else { id }
-}
-
-/// Formats the list in a recipe's parameters, as in `3, 19, 35`. Returns `None` if there is no list.
-pub fn text_of(params: &[(String, u64)]) -> Option<String> {
-    let numbers = Vec::from_iter(params.iter().filter(|(id, _)| is_item(id)).map(|(_, number)| *number));
-    (!numbers.is_empty()).then(|| text(&numbers))
-}
-
-/// Parses a list such as `3, 19, 35` or `{N3, N19 and N35}`, and returns the parameters that store it.
+/// Parses a list such as `3, 19, 35` or `{N3, N19 and N35}`, and returns its numbers in rising order.
 ///
 /// # Errors
 /// A number is repeated, is out of range or has a thousands separator, or the list is too short or too long.
-pub fn parse(text: &str) -> Result<Vec<(&'static str, u64)>, ParamError> {
+pub fn parse(text: &str) -> Result<Vec<u64>, ParamError> {
     let mut numbers = vec![];
     reject_thousands_separators(text).map_err(|_| error(text))?;
     // One more number than a list can hold is enough to refuse the list.
-    for word in words(text).take(ITEMS.len() + 1) {
+    for word in words(text).take(COUNT_MAX + 1) {
         let number: u64 = without_prefix(word).parse().map_err(|_| error(text))?;
         numbers.insert(numbers.partition_point(|other| *other < number), number);
     }
     if !is_valid(&numbers) {
         return Err(error(text));
     }
-    Ok(ITEMS.iter().map(|item| item.id).zip(numbers).collect())
+    Ok(numbers)
 }
 
 /// Parses the value of an [`EXTRA`] parameter, without checking its range.
@@ -90,7 +74,7 @@ pub(crate) fn without_prefix(word: &str) -> &str {
     word.strip_prefix(['n', 'N']).unwrap_or(word)
 }
 
-/// Checks a list that was set item by item, as from a link. An empty list stands for no list.
+/// Checks a list that was not parsed, such as that of a link. An empty list stands for no list.
 ///
 /// # Errors
 /// The list is not one that [`parse`] returns.
@@ -105,16 +89,16 @@ pub(super) fn is_list(text: &str) -> bool {
 
 /// Describes a valid list, and names a number that `given` repeats or writes with a thousands separator.
 pub fn wanted(given: &str) -> String {
-    let listed = || words(given).take(ITEMS.len());
+    let listed = || words(given).take(COUNT_MAX);
     let repeated = listed().find(|word| listed().filter(|other| other == word).count() > 1);
     let fault =
         reject_thousands_separators(given).err().or_else(|| Some(format!("{} is repeated", repeated?)));
     let remark = fault.map(|fault| format!(", but {fault}")).unwrap_or_default();
-    format!("2 to {} different whole numbers from 0 to {NUMBER_MAX}{remark}", ITEMS.len())
+    format!("2 to {COUNT_MAX} different whole numbers from 0 to {NUMBER_MAX}{remark}")
 }
 
 fn is_valid(numbers: &[u64]) -> bool {
-    (2..=ITEMS.len()).contains(&numbers.len())
+    (2..=COUNT_MAX).contains(&numbers.len())
         && numbers.windows(2).all(|pair| pair[0] < pair[1] && pair[1] <= NUMBER_MAX)
 }
 

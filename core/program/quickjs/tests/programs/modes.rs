@@ -74,7 +74,10 @@ fn none_matches_both_null_and_the_word() {
 }
 
 fn guarantee(slug: &str, id: &str) -> Guarantee {
-    guarantees(crate::catalogue().find(slug).unwrap(), &[]).into_iter().find(|own| own.id == id).unwrap()
+    guarantees(crate::catalogue().find(slug).unwrap(), &Recipe::new(slug))
+        .into_iter()
+        .find(|own| own.id == id)
+        .unwrap()
 }
 
 #[test]

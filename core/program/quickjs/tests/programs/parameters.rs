@@ -76,15 +76,31 @@ fn a_list_of_numbers_names_the_nodes() {
         let session = open(&Recipe::from_link(&with(text).unwrap().to_link()).unwrap()).unwrap();
         let names = Vec::from_iter(session.frame(&Lens::BARE).nodes.iter().map(|node| node.name.to_string()));
         assert_eq!(names, ["n0", "n19", "n35", "n70"], "{text}");
-        assert_eq!(node_numbers::text_of(&session.recipe().params).unwrap(), "0, 19, 35, 70");
+        assert_eq!(session.recipe().node_numbers, [0, 19, 35, 70]);
     }
-    assert_eq!(load(RING).unwrap().entry.scenarios[0].params, [("n.01", 0), ("n.02", 9)]);
+    let scenario = load(RING).unwrap().entry.scenarios[0];
+    assert_eq!((scenario.params, scenario.node_numbers), (&[][..], &[0, 9][..]));
+}
+
+#[test]
+fn a_link_stores_node_numbers_between_the_parameters_and_the_names() {
+    let run = Recipe {
+        params: vec![("bits".into(), 3)],
+        node_numbers: vec![0, 7],
+        names: vec![("n0".into(), "East".into())],
+        ..Recipe::new("chord")
+    };
+    let pairs = [("bits", 3), ("n.01", 0), ("n.02", 7), ("name.n0.East", 0)];
+    let stored =
+        Recipe { params: pairs.map(|(key, value)| (key.into(), value)).into(), ..Recipe::new("chord") };
+    assert_eq!(run.to_link(), stored.to_link());
+    assert_eq!(Recipe::from_link(&stored.to_link()), Ok(run));
 }
 
 #[test]
 fn a_repeated_number_is_refused_in_a_text_and_in_a_link() {
     assert!(with("nodes 3, 19, 3").unwrap_err().ends_with("from 0 to 65535, but 3 is repeated"));
-    assert!(open(&Recipe { params: vec![("n.01".into(), 3), ("n.02".into(), 3)], ..start(RING) }).is_err());
+    assert!(open(&Recipe { node_numbers: vec![3, 3], ..start(RING) }).is_err());
 }
 
 #[test]
@@ -114,8 +130,11 @@ fn a_program_refuses_a_combination_at_its_line() {
 #[test]
 fn a_parameter_of_another_mode_is_ignored() {
     let entry = &load(RING).unwrap().entry;
-    assert!(ignored_params(entry, &[]).is_empty());
-    assert_eq!(ignored_params(entry, &[("mode".into(), 1)]), ["leaseMs"]);
+    assert!(ignored_params(entry, &Recipe::new(entry.meta.slug)).is_empty());
+    assert_eq!(
+        ignored_params(entry, &Recipe { params: vec![("mode".into(), 1)], ..Recipe::new(entry.meta.slug) }),
+        ["leaseMs"]
+    );
 }
 
 #[test]

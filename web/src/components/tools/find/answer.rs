@@ -69,7 +69,7 @@ pub(super) fn other_run_note<'a>(
     // Playing on only makes a run longer.
     let is_open = |recipe: &Recipe| {
         let open = &run.recipe;
-        (recipe.seed, &recipe.params, &recipe.commands) == (open.seed, &open.params, &open.commands)
+        recipe.has_params_of(open) && (recipe.seed, &recipe.commands) == (open.seed, &open.commands)
     };
     let is_current = is_open(&subject.run) || answers.into_iter().any(is_open);
     html! {

@@ -62,7 +62,7 @@ fn theorem_box(theorem: &Theorem) -> Html {
 
 /// Renders the "Tested: …" line, which states the condition as it was parsed, the system, and the step at which the search starts.
 fn tested(request: &Request, report: &Report, run: &RunState) -> Html {
-    let system = system_title(run.entry, &request.start.params);
+    let system = system_title(run.entry, &request.start);
     let start = match (&request.question, request.start.length) {
         (_, 0) => String::new(),
         (Some(_), step) => format!(", from step {step} of a prepared run"),

@@ -158,13 +158,12 @@ fn other_parameters(
     run: &RunState,
     on_condition: &Callback<String>,
 ) -> Html {
-    let [asked, open] =
-        [&request.start.params, &run.recipe.params].map(|params| system_title(run.entry, params));
+    let [asked, open] = [&request.start, &run.recipe].map(|recipe| system_title(run.entry, recipe));
     let condition = question.condition.clone();
     let has_twin = has_faulty_variant(run);
     html! {
         // A question names the parameters that it changes, so the defaults need no warning.
-        if open != asked && open != system_title(run.entry, &[]) {
+        if open != asked && open != run.entry.meta.title {
             <div class={classes!("find-other-run", (!has_twin).then_some("is-quiet"))}>
                 <p>{ format!("This is not about the open run, which is {open}.") }</p>
                 if question.start.is_empty() {

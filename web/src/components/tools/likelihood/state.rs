@@ -50,7 +50,8 @@ impl Subject {
     /// Returns whether a recipe is this run, which may have gone on since.
     pub(super) fn is_start_of(&self, open: &Recipe) -> bool {
         let own = &self.recipe;
-        (&own.protocol, &own.params, own.seed) == (&open.protocol, &open.params, open.seed)
+        (&own.protocol, own.seed) == (&open.protocol, open.seed)
+            && own.has_params_of(open)
             && own.commands.iter().eq(open.commands.iter().take_while(|(step, _)| *step < own.length))
     }
 

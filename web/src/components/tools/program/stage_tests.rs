@@ -61,8 +61,8 @@ impl StageTests {
     /// If `run` is the failing run of one of the lab's stages, returns that failure.
     pub(super) fn failure(&self, run: &Recipe) -> Option<TestFailure> {
         let is_same = |failed: &&Recipe| {
-            (&failed.protocol, &failed.params, failed.seed, &failed.commands)
-                == (&run.protocol, &run.params, run.seed, &run.commands)
+            (&failed.protocol, failed.seed, &failed.commands) == (&run.protocol, run.seed, &run.commands)
+                && failed.has_params_of(run)
         };
         self.failed_runs.iter().zip(&self.lab.stages).find_map(|(failed, stage)| {
             Some(TestFailure::new(failed.as_ref().filter(is_same)?, stage.messages_max))

@@ -285,6 +285,7 @@ fn use_test(
     let params = run.recipe.params.iter().filter(|param| Some(*param) != test_param.as_ref()).cloned();
     let start = (*slug == run.entry.meta.slug).then(|| Recipe {
         params: params.collect(),
+        node_numbers: run.recipe.node_numbers.clone(),
         names: run.recipe.names.clone(),
         ..Recipe::new(&slug)
     });

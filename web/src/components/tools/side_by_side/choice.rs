@@ -120,7 +120,7 @@ fn twin_choices(run: &RunState) -> Vec<(String, Other)> {
 fn enabled_twins(run: &RunState) -> Vec<&'static Twin> {
     let meta = run.entry.meta;
     let is_set = |(id, value): &(&str, u64)| {
-        meta.params.iter().any(|spec| spec.id == *id && value_of(spec, &run.recipe.params) == *value)
+        meta.params.iter().any(|spec| spec.id == *id && value_of(spec, &run.recipe) == *value)
     };
     meta.twins.iter().filter(|twin| twin.params.iter().all(is_set)).collect()
 }
@@ -133,11 +133,11 @@ fn pair_with(run: &RunState, other: &Other) -> Result<RunPair, String> {
             ([titles[run.branch].clone(), titles[*index].clone()], branches[*index].recipe.to_link())
         }
         Other::Twin(twin) => {
-            let (note, link) = replayed(run, &[twin], twin.params)?;
+            let (note, link) = replayed(run, &[twin], Some(twin))?;
             ([OPEN_RUN.into(), format!("The same run under a faulty variant{note}")], link)
         }
         Other::Correct => {
-            let (note, link) = replayed(run, &enabled_twins(run), &[])?;
+            let (note, link) = replayed(run, &enabled_twins(run), None)?;
             ([OPEN_RUN.into(), format!("The same run under the correct protocol{note}")], link)
         }
         Other::Link(text) => {
@@ -150,13 +150,21 @@ fn pair_with(run: &RunState, other: &Other) -> Result<RunPair, String> {
     Ok([(open_title, open_link), (other_title, link)])
 }
 
-/// Replays the open run without the parameters of some twins, and with others. Returns a note for its title, and its link.
-fn replayed(run: &RunState, removed: &[&Twin], added: &[(&str, u64)]) -> Result<(String, String), String> {
+/// Replays the open run without the parameters of some twins, and with those of `added`. Returns a note for its title, and its link.
+fn replayed(run: &RunState, removed: &[&Twin], added: Option<&Twin>) -> Result<(String, String), String> {
     let recipe = run.session.borrow().recipe();
-    let mut params = recipe.params.clone();
-    params.retain(|(id, _)| !removed.iter().flat_map(|twin| twin.params).any(|(twin_id, _)| id == twin_id));
-    params.extend(added.iter().map(|(id, value)| ((*id).to_owned(), *value)));
-    let (other, left_out) = with_same_times(run.entry, &recipe, &params)
+    let mut settings = recipe.start();
+    for twin in removed {
+        settings.params.retain(|(id, _)| twin.params.iter().all(|(twin_id, _)| id != twin_id));
+        if !twin.node_numbers.is_empty() {
+            settings.node_numbers.clear();
+        }
+    }
+    if let Some(twin) = added {
+        settings.params.extend(twin.params.iter().map(|(id, value)| ((*id).to_owned(), *value)));
+        settings.node_numbers.extend(twin.node_numbers);
+    }
+    let (other, left_out) = with_same_times(run.entry, &recipe, &settings)
         .ok_or("This run is too long to replay under other rules, or its settings do not allow them. Try a shorter run.")?;
     let note = match left_out {
         0 => String::new(),

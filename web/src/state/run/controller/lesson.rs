@@ -336,7 +336,7 @@ fn notice_after_repeat(state: &LessonState) -> Option<&'static str> {
     } else {
         "On this page, the protecting rule is off again."
     };
-    (next.protocol == current.protocol && next.params == current.params).then_some(text)
+    (next.protocol == current.protocol && next.has_params_of(current)).then_some(text)
 }
 
 /// Opens the current page's run. An attempt that cannot be opened gives way to the task's start.

@@ -228,10 +228,10 @@ impl Controller {
             RunAction::FollowCounterexample { branch, step, link } => {
                 self.player.follow_counterexample(branch, step, &link);
             }
-            RunAction::Rerun(params) => self.rerun(params),
+            RunAction::Rerun(settings) => self.rerun(&settings),
             RunAction::RestartWithSeed(seed) => self.restart(seed),
             RunAction::RestartWithRandomSeed => self.restart(random_seed()),
-            RunAction::OpenLive => self.open_live(live::recipe(self.player.run().entry).params),
+            RunAction::OpenLive => self.open_live(&live::recipe(self.player.run().entry)),
             RunAction::OpenScenario(id) => self.open_scenario(&id),
             RunAction::OpenFragment(fragment) => self.open_fragment(&fragment),
             RunAction::OpenPlayed(fragment, aliases) => self.open_with_aliases(&fragment, aliases),

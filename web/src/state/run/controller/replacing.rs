@@ -23,13 +23,13 @@ use std::rc::Rc;
 use yew::Callback;
 
 impl Controller {
-    pub(super) fn rerun(&mut self, params: Vec<(String, u64)>) {
+    pub(super) fn rerun(&mut self, settings: &Recipe) {
         if self.player.run().is_live() {
-            return self.open_live(params);
+            return self.open_live(settings);
         }
         let was_playing = self.player.is_playing();
         self.player.pause();
-        match rerun(self.player.run(), params) {
+        match rerun(self.player.run(), settings) {
             Ok(rerun) => {
                 let earlier = self.replace_run(rerun.run, None, true);
                 self.offer_back(&rerun.message, earlier);
@@ -49,14 +49,14 @@ impl Controller {
         self.open(if run.is_live() { opened.map(Run::into_live) } else { opened });
     }
 
-    /// Opens a live cluster of the current protocol, with these parameter overrides.
-    pub(super) fn open_live(&mut self, params: Vec<(String, u64)>) {
+    /// Opens a live cluster of the current protocol, with the parameters and node numbers of `settings`.
+    pub(super) fn open_live(&mut self, settings: &Recipe) {
         if self.player.has_tour() {
             tour::record_visit();
         }
         let run = self.player.run();
         let start = if run.is_live() { run.recipe.start() } else { Recipe::new(run.entry.meta.slug) };
-        let recipe = Recipe { params, ..start };
+        let recipe = start.with_params_of(settings);
         self.open(Run::open(&recipe, None).map(Run::into_live));
         if !self.is_embedded {
             self.check_storage();

@@ -4,6 +4,7 @@ use super::form::{SEED_COUNTS, SweepForm, Variation};
 use crate::state::Drafts;
 use playground_engine::param::ParamKind;
 use playground_engine::protocol::Meta;
+use playground_engine::recipe::Recipe;
 use serde::{Deserialize, Serialize};
 
 /// The stored format.
@@ -24,11 +25,11 @@ pub(super) fn save(drafts: &Drafts, slug: &str, form: &SweepForm) {
     drafts.save_setting(&name(slug), &Draft { seeds: form.seeds, other });
 }
 
-/// Returns the saved form for a run with these parameter overrides. What is missing or invalid gets its default.
-pub(super) fn load(drafts: &Drafts, meta: &'static Meta, overrides: &[(String, u64)]) -> SweepForm {
+/// Returns the saved form for `run`. What is missing or invalid gets its default.
+pub(super) fn load(drafts: &Drafts, meta: &'static Meta, run: &Recipe) -> SweepForm {
     let Draft { seeds, other } = drafts.load(&name(meta.slug)).unwrap_or_default();
     let variation = other.and_then(|(id, value)| {
-        let mut variation = Variation::new(meta.params.iter().find(|spec| spec.id == id)?, overrides);
+        let mut variation = Variation::new(meta.params.iter().find(|spec| spec.id == id)?, run);
         if let ParamKind::Number { min, max, .. } = variation.spec.kind {
             variation.values = vec![value.clamp(min, max)];
         }

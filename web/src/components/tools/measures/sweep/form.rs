@@ -2,6 +2,7 @@
 
 use crate::playback::params::value_of;
 use playground_engine::param::{ParamKind, ParamSpec};
+use playground_engine::recipe::Recipe;
 use playground_service::sweep::theory::parse_values;
 
 /// The numbers of seeds that the user can choose from.
@@ -60,9 +61,9 @@ pub(super) struct Variation {
 }
 
 impl Variation {
-    /// Varies a parameter of a run that has these overrides: a number gets one other value, and a flag or choice all of them.
-    pub(super) fn new(spec: &'static ParamSpec, overrides: &[(String, u64)]) -> Self {
-        let (current, (min, max)) = (value_of(spec, overrides), spec.bounds());
+    /// Varies a parameter of `run`: a number gets one other value, and a flag or choice all of them.
+    pub(super) fn new(spec: &'static ParamSpec, run: &Recipe) -> Self {
+        let (current, (min, max)) = (value_of(spec, run), spec.bounds());
         let values = match spec.kind {
             ParamKind::Number { .. } if current > 0 && current.saturating_mul(2) <= max => vec![current * 2],
             ParamKind::Number { .. } if current < max => vec![current + 1],
@@ -95,14 +96,16 @@ mod tests {
     fn every_value_of_a_choice_is_a_variant() {
         let params = registry::find("retry").expect("retry is in the catalogue").meta.params;
         let jitter = params.iter().find(|spec| spec.id == "jitter").expect("it has a jitter");
-        let labels = Variation::new(jitter, &[("jitter".into(), 0)]).labels();
+        let labels =
+            Variation::new(jitter, &Recipe { params: vec![("jitter".into(), 0)], ..Recipe::new("retry") })
+                .labels();
         assert_eq!(labels, ["Jitter full (current)", "Jitter none", "Jitter equal", "Jitter decorrelated"]);
     }
 
     #[test]
     fn a_list_or_a_range_replaces_the_other_values() {
         let size = registry::find("raft").unwrap().meta.params.iter().find(|spec| spec.id == "n").unwrap();
-        let form = SweepForm { seeds: 100, variation: Some(Variation::new(size, &[])) };
+        let form = SweepForm { seeds: 100, variation: Some(Variation::new(size, &Recipe::new("raft"))) };
         assert_eq!(form.with_values("3..=5, 7").unwrap().variation.unwrap().values, [3, 4, 5, 7]);
         assert_eq!(form.with_values(" ").unwrap(), form);
         assert_eq!(form.with_values(&["3"; 101].join(",")).unwrap_err(), "wanted at most 100 values");
@@ -113,7 +116,7 @@ mod tests {
         for entry in registry::catalogue() {
             for spec in entry.meta.params {
                 let (Variation { current, values, .. }, (min, max)) =
-                    (Variation::new(spec, &[]), spec.bounds());
+                    (Variation::new(spec, &Recipe::new(entry.meta.slug)), spec.bounds());
                 let is_valid = |value: &u64| *value != current && (min..=max).contains(value);
                 assert!(!values.is_empty() && values.iter().all(is_valid), "{} {}", entry.meta.slug, spec.id);
             }

@@ -14,6 +14,7 @@ use crate::state::{Phase, use_drafts, use_run};
 use crate::ui::{CorrectionOutput, NumberField, Select, SelectOption, focus};
 use form::{SEED_COUNTS, SweepForm, Variation};
 use playground_engine::param::{ParamKind, ParamSpec};
+use playground_engine::recipe::Recipe;
 use playground_scene::words::grouped;
 use playground_service::sweep::Request;
 use results::SweepResults;
@@ -64,7 +65,7 @@ fn Content() -> Html {
             </p>
             { seed_count_select(&form, &on_edit) }
             <div class="row">
-                { parameter_select(&form, run.entry.meta.params, &run.recipe.params, &on_edit) }
+                { parameter_select(&form, run.entry.meta.params, &run.recipe, &on_edit) }
                 { value_field(&form, &on_edit) }
             </div>
             <TheoryTable form={(*form).clone()} input={(*theory).clone()} set_input={theory.setter()} />
@@ -104,17 +105,17 @@ fn seed_count_select(form: &SweepForm, on_edit: &Callback<SweepForm>) -> Html {
 fn parameter_select(
     form: &SweepForm,
     params: &'static [ParamSpec],
-    overrides: &[(String, u64)],
+    run: &Recipe,
     on_edit: &Callback<SweepForm>,
 ) -> Html {
     let labels = params.iter().map(|spec| format!("vary: {}", spec.title));
     let options = SelectOption::numbered(std::iter::once("vary no parameter".to_owned()).chain(labels));
     let varied_id = form.variation.as_ref().map(|variation| variation.spec.id);
     let selected = params.iter().position(|spec| Some(spec.id) == varied_id).map_or(0, |index| index + 1);
-    let (seeds, overrides) = (form.seeds, overrides.to_vec());
+    let (seeds, start) = (form.seeds, run.start());
     let on_change = on_edit.reform(move |value: String| {
         let spec = value.parse().ok().and_then(|option: usize| params.get(option.checked_sub(1)?));
-        SweepForm { seeds, variation: spec.map(|spec| Variation::new(spec, &overrides)) }
+        SweepForm { seeds, variation: spec.map(|spec| Variation::new(spec, &start)) }
     });
     html! { <Select label="Parameter to vary" {options} value={selected.to_string()} {on_change} /> }
 }

@@ -38,7 +38,7 @@ fn SweepProvider(props: &ChildrenProps) -> Html {
     let (run, drafts, layout) = (use_run(), use_drafts(), use_layout());
     let context = Sweep {
         run_id: *use_memo((), |()| run.id),
-        form: use_state(|| draft::load(&drafts, run.entry.meta, &run.recipe.params)),
+        form: use_state(|| draft::load(&drafts, run.entry.meta, &run.recipe)),
         theory: use_state(TheoryInput::default),
         selected: use_state(|| None),
         task: use_task(),

@@ -98,7 +98,7 @@ fn table(entry: &Entry, opening: &Recipe, form: &SweepForm, values: &str) -> Res
     if let Some(variation) = &mut form.variation {
         let widened = theory::formula_params(entry).iter().find(|spec| spec.id == variation.spec.id);
         variation.spec = widened.unwrap_or(variation.spec);
-        variation.current = value_of(variation.spec, &opening.params);
+        variation.current = value_of(variation.spec, opening);
     }
     let form = form.with_values(values)?;
     let mut labels = form.labels();
