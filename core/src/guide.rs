@@ -135,12 +135,13 @@
 //!
 //! # Pictures
 //!
-//! The topology draws each node as a card, with the role and headline of its `view`, and labels each message with its name. Three optional
-//! methods say more. They run only when a step is drawn, and no condition reads them. `core/protocols/coordination/src/ping_pong/mod.rs` has
-//! a short example of each.
+//! The topology draws each node as a card, with the role and headline of its `view`, and labels each message with its name. The fields of
+//! [`Views`](crate::protocol::Views), set in `Protocol::VIEWS`, say more. They do not affect a run.
+//! `core/protocols/coordination/src/ping_pong/` is a short example.
 //!
-//! | method | gives | example |
+//! | field | gives | example |
 //! |---|---|---|
+//! | `figures` | the system's own pictures, from the forms in `view::figure`. `figure_steps` says how many past steps they need | `Figure::new(title, FigureBody::Grid(grid))` |
 //! | `subject` | the request, round or operation that the step's sentence is about. `past.reason` has that sentence's values | `StepSubject::new("ball", 3_u64)` |
 //! | `annotate` | each card's role, rank, epoch, value and counters; the phase strip; the arrangement and its links | `term 4`, `x = 25`, `commits 2 of 3` |
 //! | `message_look` | the colour of a message's value, if colours stand for values | `MessageLook::new(Some(Tone::B))` |
@@ -164,13 +165,13 @@
 //! | several kinds of node, each with its own state and handlers | `parts!`, `Plays` | `core/protocols/coordination/src/lock/` |
 //! | clients that find the leader and retry | `toolkit::client` | `core/protocols/consensus/src/multi_paxos/` |
 //! | a parameter or value that is one of several words | `words!` | `core/protocols/replication/src/primary_backup/` |
-//! | properties about the past, and liveness goals | `Ghost`, `observe`, `properties!` | `core/protocols/consensus/src/paxos/` |
-//! | assumptions and anomalies | `ASSUMPTIONS`, `ALGORITHM_ASSUMPTIONS`, `SETTING_ASSUMPTIONS`, `needs_assumption`, `ANOMALIES` | `core/protocols/coordination/src/leader_election/` |
-//! | conditions: named situations, checked labels, and what a search may prove | `SITUATIONS`, `VALUES`, `NOUNS`, `CONDITION_CAVEAT`, `ROLE_READS`, `STATE_ANOMALIES`, `UNPROVABLE_PROPERTIES`, `SETTINGS` | `core/protocols/coordination/src/lock/conditions.rs` |
-//! | panels, phases and quorums | `view`, `phases`, `Panel`; for hundreds of nodes, return early unless `lens.panels` | `core/protocols/consensus/src/raft/` |
-//! | a figure of its own, from general forms | `figures`, `figure_steps`, `view::figure` | `core/protocols/replication/src/quorum/` |
+//! | properties about the past, and liveness goals | `Ghost`, `observe`, `properties!`, `Checks::goals` | `core/protocols/consensus/src/paxos/` |
+//! | assumptions and anomalies | `Checks::assumptions`, `Checks::anomalies` | `core/protocols/coordination/src/leader_election/` |
+//! | conditions: named situations, checked labels, and what a search may prove | `Words`, `Anomaly::is_of_state`, `OperationSpec::is_setting`, `#[unprovable]` in `properties!` | `core/protocols/coordination/src/lock/conditions.rs` |
+//! | panels, phases and quorums | `view`, `Views::phases`, `Panel`; for hundreds of nodes, return early unless `lens.panels` | `core/protocols/consensus/src/raft/` |
+//! | a figure of its own, from general forms | `Views::figures`, `Views::figure_steps`, `view::figure` | `core/protocols/replication/src/quorum/` |
 //! | what a node believes beside the truth | `NodeView::believes` | `core/protocols/coordination/src/lock/` |
-//! | charts of the whole run; measures with theory | `overview`, `level`, `GAUGES`, `measures!` | `core/protocols/replication/src/gossip/` |
+//! | charts of the whole run; measures with theory | `Views::overview`, `Views::level`, `Views::gauges`, `measures!` | `core/protocols/replication/src/gossip/` |
 //! | consensus time and amounts of data | `ctx.proposed`, `ctx.decided`, `ctx.carried` | `core/protocols/consensus/src/raft/` |
 //! | Byzantine behaviour | `Meta::behaviours`, `tamper`, `seeded` | `core/protocols/byzantine/src/pbft/` |
-//! | symmetry reduction | `symmetric`, `rename` | `core/protocols/consensus/src/paxos/` |
+//! | symmetry reduction | `Checks::symmetric`, `Checks::rename` | `core/protocols/consensus/src/paxos/` |

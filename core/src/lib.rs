@@ -71,6 +71,7 @@
 //! # Write a protocol
 //!
 //! Implement [`Protocol`](protocol::Protocol): handlers for messages, timers and client operations, plus the properties to check.
+//! Optional [`Checks`](protocol::Checks), [`Views`](protocol::Views) and [`Words`](protocol::Words) add goals, figures and terms for conditions.
 //! [`guide`] has a complete protocol in one file, which it runs and model-checks. A protocol's type is all that is needed to run it:
 //!
 //! ```
