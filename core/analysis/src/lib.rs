@@ -1,4 +1,4 @@
-//! Tools that run any protocol many times: random fault injection, searches, shrinking, sweeps and comparison.
+//! Tools that run any protocol many times: random fault injection, searches, shortening, sweeps and comparison.
 //!
 //! Programs use `playground-core`, which re-exports these modules.
 

@@ -3,7 +3,7 @@
 use crate::support::{entries, run_clean, seeds};
 use all_systems::{find, open};
 use playground_core::action::Command;
-use playground_core::chaos::{Plan, Report, run, shrink};
+use playground_core::chaos::{Plan, Report, run, shorten};
 use playground_core::param::ParamKind;
 use playground_core::protocol::{AT, TO};
 use playground_core::recipe::Recipe;
@@ -74,7 +74,7 @@ fn what_chaos_asks_for_names_members_that_there_are_and_goes_to_who_leads_half_t
 fn chaos_finds_the_stale_read_of_a_leader_that_reads_locally() {
     let entry = find("raft").unwrap();
     let twin = [("clients", 3), ("twin-local-read", 1)];
-    let plan = Plan { deeds: 120, ..Plan::default() };
+    let plan = Plan { commands: 120, ..Plan::default() };
     let stale = (0..400).find_map(|seed| {
         let report = run(entry, &twin, seed, &plan).unwrap();
         report.broken.map(|(property, _)| (seed, property))
@@ -97,15 +97,20 @@ fn first_failure(slug: &str, twin: &[(&str, u64)]) -> Option<(&'static str, Reci
 fn a_failing_run_shrinks_to_one_that_still_fails() {
     for (slug, twin) in [("ping-pong", "twin-count-every-ball"), ("raft", "twin-no-up-to-date-check")] {
         let (property, recipe) = first_failure(slug, &[(twin, 1)]).expect("chaos finds what the twin breaks");
-        let shrunk = shrink(find(slug).unwrap(), &recipe, property).unwrap().recipe;
-        let (left, all) = (shrunk.commands.len(), recipe.commands.len());
+        let shortened = shorten(find(slug).unwrap(), &recipe, property).unwrap().recipe;
+        let (left, all) = (shortened.commands.len(), recipe.commands.len());
         assert!(left < all, "{twin}: {left} of {all} commands left");
-        assert!(shrunk.length < recipe.length, "{twin}: {} of {} steps left", shrunk.length, recipe.length);
-        let mut session = open(&shrunk).unwrap();
-        session.seek(shrunk.length);
+        assert!(
+            shortened.length < recipe.length,
+            "{twin}: {} of {} steps left",
+            shortened.length,
+            recipe.length
+        );
+        let mut session = open(&shortened).unwrap();
+        session.seek(shortened.length);
         let verdicts = session.frame(&Lens::default()).verdicts;
         let verdict = verdicts.iter().find(|verdict| verdict.id == property).unwrap();
-        assert_eq!((verdict.holds, verdict.broken_at), (false, Some(shrunk.length)), "{twin}");
+        assert_eq!((verdict.holds, verdict.broken_at), (false, Some(shortened.length)), "{twin}");
     }
 }
 
@@ -113,6 +118,6 @@ fn a_failing_run_shrinks_to_one_that_still_fails() {
 fn a_run_in_which_the_property_holds_is_not_shrunk() {
     let entry = find("raft").unwrap();
     let recipe = run_clean("raft", &[], 0, &Plan::default()).recipe;
-    let shrunk = shrink(entry, &recipe, "election-safety").unwrap();
-    assert_eq!((shrunk.recipe, shrunk.attempts), (recipe, 0));
+    let shortened = shorten(entry, &recipe, "election-safety").unwrap();
+    assert_eq!((shortened.recipe, shortened.attempts), (recipe, 0));
 }

@@ -51,7 +51,7 @@ fn on_good_links_timeouts_fail_only_after_a_violated_assumption() {
         ("leader-election", &[("algorithm", 1)]),
         ("leader-election", &[("algorithm", 2)]),
     ];
-    let plan = Plan { deeds: 15, links: false, clocks: false, ..Plan::default() };
+    let plan = Plan { commands: 15, links: false, clocks: false, ..Plan::default() };
     for (slug, params) in designs {
         for seed in seeds(40) {
             let report = run(find(slug).unwrap(), params, seed, &plan).unwrap();

@@ -2,7 +2,7 @@
 
 use crate::support::Chance;
 use crate::support::probe::{ALARM, CORRECT, Probe, SEND, Seen};
-use playground_core::action::{Action, Command, CutFate, DiskDeed, Ways};
+use playground_core::action::{Action, Command, CutFate, DiskAction, Ways};
 use playground_core::id::{MessageId, NodeId};
 use playground_core::kernel::{Latency, LinkProfile, Shape};
 use playground_core::recipe::Recipe;
@@ -240,7 +240,7 @@ fn an_ordered_link_keeps_its_order_however_its_messages_are_held() {
             Command::HealAll,
         ],
         [Command::Manual(true), Command::Manual(false)],
-        [DiskDeed::Hang, DiskDeed::Mend].map(|deed| Command::Disk { node: N1, deed }),
+        [DiskAction::Hang, DiskAction::Mend].map(|action| Command::Disk { node: N1, action }),
     ];
     for seed in 0..100 {
         let mut chance = Chance::new(seed);

@@ -10,12 +10,13 @@ const LAYERS: [&str; 13] = [
 ];
 
 /// The layer of each name that `lib.rs` exports besides the layers themselves: for a module of several layers, the highest.
-const EXPORTS: [(&str, &[&str]); 7] = [
+const EXPORTS: [(&str, &[&str]); 8] = [
     ("base", &["action", "fingerprint", "id", "text", "time", "value", "words"]),
     ("history", &["linearizability"]),
     ("spec", &["messages", "params", "rule", "rules"]),
     ("kernel", &["trace"]),
-    ("run", &["measure", "measures", "param", "scenarios", "timeline", "tour", "tour_steps"]),
+    ("run", &["measure", "measures", "param", "scenarios", "session", "tour", "tour_steps"]),
+    ("stored", &["recipe"]),
     ("language", &["scenario"]),
     ("protocol", &["parts", "prelude", "properties", "timers"]),
 ];

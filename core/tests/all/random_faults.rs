@@ -23,7 +23,7 @@ fn designs(entry: &Entry) -> Vec<Vec<(&'static str, u64)>> {
 
 /// The first false alarm of a design, as a sentence with its link.
 fn false_alarm(entry: &Entry, params: &[(&str, u64)], extra: ExtraFaults) -> Option<String> {
-    let plan = Plan { deeds: 60, byzantine_max: entry.meta.behaviours.len().min(2), ..Plan::default() };
+    let plan = Plan { commands: 60, byzantine_max: entry.meta.behaviours.len().min(2), ..Plan::default() };
     seeds(if params.is_empty() { 30 } else { 6 }).find_map(|seed| {
         let report = run_with(entry, params, seed, &plan, extra).unwrap();
         let (id, _) = report.broken?;

@@ -13,7 +13,7 @@ type Design = &'static [(&'static str, u64)];
 /// Random runs with crashes, partitions, pauses and hanging disks. No property may be broken in them.
 fn random_runs(slug: &'static str, design: Design) -> impl Iterator<Item = (Report, Findings)> {
     seeds(6).map(move |seed| {
-        let plan = Plan { deeds: 60, ..Plan::default() };
+        let plan = Plan { commands: 60, ..Plan::default() };
         let report = run_with(find(slug).unwrap(), design, seed, &plan, ExtraFaults::Stalls).unwrap();
         let findings = open(&report.recipe).unwrap().findings();
         let broken = findings.properties.iter().find(|property| property.standing() == Standing::Broken);

@@ -2,7 +2,7 @@
 
 use super::Plan;
 use crate::faults::{Draw, Generator, nodes_where};
-use playground_engine::action::{Command, DiskDeed};
+use playground_engine::action::{Command, DiskAction};
 use playground_engine::internal::Stream;
 use playground_engine::session::Session;
 use playground_engine::time::S;
@@ -60,7 +60,7 @@ fn draw_planned(generator: &mut Generator<'_>, frame: &Frame, plan: &Plan) -> Op
 
 /// Draws a fault at any node, clients included.
 fn draw_extra(generator: &mut Generator<'_>, frame: &Frame, extra: ExtraFaults) -> Option<Vec<Command>> {
-    use {DiskDeed::*, Draw::*};
+    use {DiskAction::*, Draw::*};
     // Prefer a node that already has a fault, so that faults combine and the run keeps moving.
     let all = nodes_where(frame, &|_| true);
     let node =

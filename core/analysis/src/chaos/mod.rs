@@ -1,17 +1,17 @@
 //! Random fault injection. A chaos run applies seeded faults and operations, then repairs every fault and waits for the protocol's
-//! goals. A failing run is an ordinary recipe, so it opens in the page; [`shrink()`] removes the commands it does not need.
+//! goals. A failing run is an ordinary recipe, so it opens in the page; [`shorten()`] removes the commands it does not need.
 //!
 //! As in TigerBeetle's simulator there are two phases. Safety is checked throughout, liveness only after the faults have ended,
 //! because no protocol guarantees progress under arbitrary faults.
 //!
-//! [`run`] plays one run by a fixed [`Plan`]. [`Search`] and [`shrink()`] use the random search and the shortener of [`crate::search`].
+//! [`run`] plays one run by a fixed [`Plan`]. [`Search`] and [`shorten()`] use the random search and the shortener of [`crate::search`].
 
 mod mix;
-mod shrink;
+mod shorten;
 
 pub use crate::search::explore::{Counterexample, Search, SearchProgress};
 pub use mix::ExtraFaults;
-pub use shrink::{Shrunk, shrink};
+pub use shorten::{Shortened, shorten};
 
 use crate::faults::heal;
 use crate::search::broken::first_broken;
@@ -30,7 +30,7 @@ use playground_engine::time::{MS, Time};
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Plan {
     /// Number of random faults and operations.
-    pub deeds: u32,
+    pub commands: u32,
     /// Maximum time between two faults or operations, in microseconds.
     pub gap_max_us: u64,
     /// Maximum number of servers that are down or paused at once; `None` for a minority.
@@ -47,7 +47,7 @@ pub struct Plan {
     pub byzantine_max: usize,
     /// Whether Byzantine servers become correct when the faults end. Turn it off to check that a protocol reaches its goals while
     /// they stay faulty.
-    pub heal_liars: bool,
+    pub repairs_byzantine: bool,
     /// Maximum number of steps between two faults or operations, and after the last one.
     pub steps_max: u64,
 }
@@ -55,7 +55,7 @@ pub struct Plan {
 impl Default for Plan {
     fn default() -> Self {
         Self {
-            deeds: 40,
+            commands: 40,
             gap_max_us: 400 * MS,
             down_max: None,
             cuts: true,
@@ -63,7 +63,7 @@ impl Default for Plan {
             clocks: true,
             jump_max_us: 200 * MS,
             byzantine_max: 0,
-            heal_liars: true,
+            repairs_byzantine: true,
             steps_max: 200_000,
         }
     }
@@ -129,7 +129,7 @@ pub fn run_with(
             is_unjudged: false,
         });
     }
-    heal(session, plan.heal_liars);
+    heal(session, plan.repairs_byzantine);
     let (broken, missed) = await_goals(session, plan.steps_max);
     let (unexplained, is_unjudged) = match check_history(session) {
         HistoryCheck::Passed => (None, false),
@@ -147,7 +147,7 @@ fn inject_faults(
     random: &mut Stream,
 ) -> Option<(&'static str, u64)> {
     degrade_links(session, plan, random);
-    for _ in 0..plan.deeds {
+    for _ in 0..plan.commands {
         let gap = random.between(0, plan.gap_max_us);
         if let Some(broken) = run_for(session, gap, plan.steps_max) {
             return Some(broken);

@@ -2,7 +2,7 @@
 
 mod operations;
 
-use playground_engine::action::{Command, CutFate, DiskDeed, Ways};
+use playground_engine::action::{Command, CutFate, DiskAction, Ways};
 use playground_engine::id::{MessageId, NodeId};
 use playground_engine::internal::Stream;
 use playground_engine::kernel::{Latency, LinkProfile, Shape};
@@ -26,9 +26,9 @@ pub(super) enum Draw<'a> {
     Pause,
     /// Restarts or resumes the node.
     Recover,
-    Disk(DiskDeed),
+    Disk(DiskAction),
     /// Crashes the node, changes its disk, and restarts it.
-    DiskWhileDown(DiskDeed),
+    DiskWhileDown(DiskAction),
     Byzantine,
     Fire,
     /// A drift of up to 2 %.
@@ -102,11 +102,11 @@ impl<'a> Generator<'a> {
                 return self.draw(*draw);
             }
             Draw::AtMessage(draw) => return self.aim_at_message().and_then(|_| self.draw(*draw)),
-            Draw::DiskWhileDown(deed) => {
+            Draw::DiskWhileDown(action) => {
                 let node = node?;
                 return Some(vec![
                     Command::Crash(node),
-                    Command::Disk { node, deed },
+                    Command::Disk { node, action },
                     Command::Restart(node),
                 ]);
             }
@@ -117,7 +117,7 @@ impl<'a> Generator<'a> {
             Draw::Crash => Command::Crash(node?),
             Draw::Pause => Command::Pause(node?),
             Draw::Recover => recovery(&self.frame.nodes[node?.index()])?,
-            Draw::Disk(deed) => Command::Disk { node: node?, deed },
+            Draw::Disk(action) => Command::Disk { node: node?, action },
             Draw::Byzantine => {
                 Command::Byzantine { node: node?, behaviour: 1 + self.index(self.meta.behaviours) as u8 }
             }
@@ -267,7 +267,7 @@ pub(super) fn heal(session: &mut Session, heals_byzantine: bool) {
         }
         commands.push(Command::ClockDrift { node: id, ppm: 0 });
         if node.disk != DiskState::Works {
-            commands.push(Command::Disk { node: id, deed: DiskDeed::Mend });
+            commands.push(Command::Disk { node: id, action: DiskAction::Mend });
         }
         if heals_byzantine && node.behaviour.is_some() {
             commands.push(Command::Byzantine { node: id, behaviour: 0 });

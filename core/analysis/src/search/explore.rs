@@ -33,7 +33,7 @@ pub struct Search {
     from: u64,
     random_runs_max: u32,
     counts: SearchProgress,
-    shrinking: Option<(Shortener, &'static str)>,
+    shortening: Option<(Shortener, &'static str)>,
     found: Option<Counterexample>,
 }
 
@@ -45,8 +45,8 @@ pub struct SearchProgress {
     /// Number of model checker paths rejected because a timed run cannot follow them, or because they violate an assumption of the
     /// property.
     pub passed_over: u32,
-    /// Whether a counterexample has been found and is being shrunk.
-    pub is_shrinking: bool,
+    /// Whether a counterexample has been found and is being shortened.
+    pub is_shortening: bool,
 }
 
 /// A run that breaks a property.
@@ -77,12 +77,12 @@ impl Search {
             from: recipe.length,
             random_runs_max,
             counts: SearchProgress::default(),
-            shrinking: None,
+            shortening: None,
             found: None,
         })
     }
 
-    /// Does one unit of work: explores up to `states` more states, plays one random run, or makes one shrinking attempt. Returns
+    /// Does one unit of work: explores up to `states` more states, plays one random run, or makes one shortening attempt. Returns
     /// `false` once the search has ended.
     pub fn run(&mut self, states: u64) -> bool {
         self.run_on(states, 1, &|_| {})
@@ -104,10 +104,10 @@ impl Search {
             self.follow();
             return self.is_running();
         }
-        match self.shrinking.take() {
+        match self.shortening.take() {
             Some((mut shortener, property)) => {
                 if shortener.advance_within_limit() {
-                    self.shrinking = Some((shortener, property));
+                    self.shortening = Some((shortener, property));
                 } else {
                     self.session = self.reopen(&shortener.best().recipe);
                     self.found = self.counterexample_here(property);
@@ -116,14 +116,14 @@ impl Search {
             None if self.counts.random_runs < self.random_runs_max => self.play_random_runs(workers, each),
             None => {}
         }
-        self.counts.is_shrinking = self.shrinking.is_some();
+        self.counts.is_shortening = self.shortening.is_some();
         self.is_running()
     }
 
     fn is_running(&self) -> bool {
         let is_exploring = self.exploration.progress().ended.is_none();
         self.found.is_none()
-            && (is_exploring || self.shrinking.is_some() || self.counts.random_runs < self.random_runs_max)
+            && (is_exploring || self.shortening.is_some() || self.counts.random_runs < self.random_runs_max)
     }
 
     /// Replays the model checker's counterexample as a timed run. If that fails, the model checker skips it and continues.
@@ -177,7 +177,7 @@ impl Search {
         self.session = self.reopen(&failing);
         let (property, _) = first_broken(&self.session, self.from).expect("the run has reached its goal");
         match Shortener::for_failure(self.reopen(&failing), self.from, property) {
-            Some(shortener) => self.shrinking = Some((shortener, property)),
+            Some(shortener) => self.shortening = Some((shortener, property)),
             None => self.found = self.counterexample_here(property),
         }
     }
@@ -200,7 +200,7 @@ impl Search {
         self.exploration.progress()
     }
 
-    /// Returns the progress of the random runs and of shrinking.
+    /// Returns the progress of the random runs and of shortening.
     pub fn far(&self) -> SearchProgress {
         self.counts
     }

@@ -121,7 +121,7 @@ pub enum Command {
         /// The node that owns the disk.
         node: NodeId,
         /// What happens to the disk.
-        deed: DiskDeed,
+        action: DiskAction,
     },
     /// Advance time without processing an event, at most until the next event is due.
     Wait {
@@ -145,7 +145,7 @@ pub const CLOCK_SPEED_MAX_PERCENT: u8 = 200;
 
 /// A command to a disk. Append only: it is part of the link format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum DiskDeed {
+pub enum DiskAction {
     /// Stop completing writes, while the network keeps working. Messages that depend on an unfinished write wait.
     Hang,
     /// Acknowledge writes without persisting them, like a cache without a battery. Nothing waits, and a crash loses them.
@@ -191,7 +191,7 @@ impl Command {
             | Self::Byzantine { behaviour: 0, .. }
             | Self::ClockDrift { ppm: 0, .. }
             | Self::ClockSpeed { percent: 100, .. }
-            | Self::Disk { deed: DiskDeed::Mend | DiskDeed::Copy, .. } => false,
+            | Self::Disk { action: DiskAction::Mend | DiskAction::Copy, .. } => false,
             Self::Fire { .. } => true,
             _ => self.is_fault(),
         }

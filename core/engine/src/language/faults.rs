@@ -5,17 +5,17 @@ use super::parse::{Parser, Read};
 use super::selector::{Selector, SelectorItem};
 use super::statement::{NodeVerb, Statement};
 use super::words::{ARROWS, Words};
-use crate::base::action::{CLOCK_SPEED_MAX_PERCENT, CutFate, DiskDeed, Ways};
+use crate::base::action::{CLOCK_SPEED_MAX_PERCENT, CutFate, DiskAction, Ways};
 use crate::base::suggest::did_you_mean;
 
 /// The disk commands, as written after `disk of n1`.
-pub(super) const DISK_COMMANDS: [(&str, DiskDeed); 6] = [
-    ("hangs", DiskDeed::Hang),
-    ("forgets in a crash", DiskDeed::Forget),
-    ("works", DiskDeed::Mend),
-    ("is wiped", DiskDeed::Wipe),
-    ("is copied", DiskDeed::Copy),
-    ("is restored", DiskDeed::Restore),
+pub(super) const DISK_COMMANDS: [(&str, DiskAction); 6] = [
+    ("hangs", DiskAction::Hang),
+    ("forgets in a crash", DiskAction::Forget),
+    ("works", DiskAction::Mend),
+    ("is wiped", DiskAction::Wipe),
+    ("is copied", DiskAction::Copy),
+    ("is restored", DiskAction::Restore),
 ];
 
 /// Maximum number of sides in a partition.
@@ -67,7 +67,7 @@ impl Parser {
     pub(super) fn disk(&self, words: &mut Words<'_>) -> Read<Statement> {
         let selector = self.actor(words)?;
         match DISK_COMMANDS.iter().find(|(text, _)| words.takes(text)) {
-            Some((_, deed)) => Ok(Statement::Node { verb: NodeVerb::Disk(*deed), selector }),
+            Some((_, action)) => Ok(Statement::Node { verb: NodeVerb::Disk(*action), selector }),
             None => {
                 let known = DISK_COMMANDS.map(|(text, _)| text);
                 Err(words.wanted(&known.join(", ")).with_hint(&did_you_mean(words.peek(), known)))

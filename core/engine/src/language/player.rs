@@ -435,7 +435,7 @@ fn node_command(verb: &NodeVerb, node: NodeId) -> Command {
         NodeVerb::Speed { percent } => Command::ClockSpeed { node, percent: *percent },
         NodeVerb::Drift { ppm } => Command::ClockDrift { node, ppm: *ppm },
         NodeVerb::Behave(behaviour) => Command::Byzantine { node, behaviour: *behaviour },
-        NodeVerb::Disk(deed) => Command::Disk { node, deed: *deed },
+        NodeVerb::Disk(action) => Command::Disk { node, action: *action },
         NodeVerb::Choose(answers) => Command::Answer { node, answers: answers.clone() },
     }
 }

@@ -6,7 +6,7 @@ use super::links::LinkSetting;
 use super::messages::Messages;
 use super::selector::Selector;
 use super::words::Place;
-use crate::base::action::{CutFate, DiskDeed, Ways};
+use crate::base::action::{CutFate, DiskAction, Ways};
 use crate::base::id::NodeId;
 
 /// A parsed line.
@@ -145,7 +145,7 @@ pub(crate) enum NodeVerb {
     /// One of the protocol's behaviours, counted from 1; 0 is honest.
     Behave(u8),
     Choose(Vec<u32>),
-    Disk(DiskDeed),
+    Disk(DiskAction),
 }
 
 /// A command to a message.

@@ -195,8 +195,9 @@ impl Writer {
                 let behaviour = usize::from(*behaviour).checked_sub(1).and_then(|at| behaviours.get(at));
                 format!("{} now {}", name(node), behaviour.map_or("honest", |behaviour| behaviour.name))
             }
-            Command::Disk { node, deed } => {
-                let text = DISK_COMMANDS.iter().find(|(_, known)| known == deed).map_or("", |(text, _)| text);
+            Command::Disk { node, action } => {
+                let text =
+                    DISK_COMMANDS.iter().find(|(_, known)| known == action).map_or("", |(text, _)| text);
                 format!("disk of {} {text}", name(node))
             }
             Command::Manual(true) => "by hand".into(),

@@ -27,7 +27,7 @@ pub struct Checks<P: Protocol> {
     pub symmetric: fn(&P) -> Vec<Vec<NodeId>>,
     /// Replaces every node id in `part` according to `names`.
     ///
-    /// Called only if the protocol has [`Protocol::symmetric`] nodes, and `names` permutes only those. Operation ids are not
+    /// Called only if the protocol has [`Self::symmetric`] nodes, and `names` permutes only those. Operation ids are not
     /// renamed, so some equivalent states of nodes that invoke operations are not merged. With debug assertions, every
     /// symmetric search checks that renamed nodes behave the same.
     pub rename: fn(&P, Part<'_, P>, &Renaming),

@@ -118,7 +118,7 @@ pub trait Playing<S> {
 ///         }
 ///     }
 /// }
-/// # use playground_core::{recipe::Recipe, session::Session, timeline::Session};
+/// # use playground_core::{recipe::Recipe, session::Session};
 /// # fn main() {
 /// #     let mut run = Session::open::<Weather>(&Recipe::new("weather")).unwrap();
 /// #     while run.step() {}

@@ -15,7 +15,7 @@ use crate::view::{
 pub struct Views<P: Protocol> {
     /// Returns the system's own pictures, the main one first. They cost a run nothing until a front end asks for them.
     pub figures: fn(&P, &Past<'_, P>) -> Vec<Figure>,
-    /// Returns how many recent steps [`Protocol::figures`] needs. Each costs a replay and a copy of one node's state.
+    /// Returns how many recent steps [`Self::figures`] needs. Each costs a replay and a copy of one node's state.
     /// If `annotate` is called, at least the current step is provided.
     pub figure_steps: fn(&P) -> u64,
     /// Returns the request, round or operation that the current step's main rule ([`Past::reason`]) concerns. Figures and annotations
@@ -41,7 +41,7 @@ pub struct Views<P: Protocol> {
     pub message_fields: fn(&P, &P::Msg) -> Vec<Fact>,
     /// Adds to a view what only the ghost knows, such as a commit that no running node remembers.
     pub ghost_view: fn(&P, &P::Ghost, &mut NodeView),
-    /// Returns a panel built from the ghost, to be shown with the [`Protocol::overview`].
+    /// Returns a panel built from the ghost, to be shown with the [`Self::overview`].
     pub ghost_panel: fn(&P, &P::Ghost) -> Option<Panel>,
     /// Returns panels about the whole run, for what nodes and messages alone do not show. Facts are drawn above the stage,
     /// charts beside it.

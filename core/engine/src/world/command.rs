@@ -43,9 +43,9 @@ impl<P: Protocol> World<P> {
                 self.restart(*node);
                 return Some(*node);
             }
-            Command::Disk { node, deed } => {
+            Command::Disk { node, action } => {
                 begin_fault(&mut self.kernel, trigger, Some(*node));
-                self.apply_disk_command(*node, *deed);
+                self.apply_disk_command(*node, *action);
                 return Some(*node);
             }
             Command::Operate { node, operation, args } => {

@@ -1,7 +1,7 @@
 //! Disk faults. A working disk persists a handler's writes before its messages leave; a faulty one does not.
 
 use super::World;
-use crate::base::action::{Command, DiskDeed};
+use crate::base::action::{Command, DiskAction};
 use crate::base::fingerprint::Fingerprint;
 use crate::base::id::NodeId;
 use crate::base::shown::Shown;
@@ -75,8 +75,8 @@ impl<P: Protocol> World<P> {
     /// Returns the data loss that a checked command is about to cause.
     pub(super) fn disk_loss_by(&self, command: &Command) -> Option<(NodeId, DiskLoss)> {
         match *command {
-            Command::Disk { node, deed: DiskDeed::Wipe } => Some((node, DiskLoss::Wiped)),
-            Command::Disk { node, deed: DiskDeed::Restore } => Some((node, DiskLoss::Restored)),
+            Command::Disk { node, action: DiskAction::Wipe } => Some((node, DiskLoss::Wiped)),
+            Command::Disk { node, action: DiskAction::Restore } => Some((node, DiskLoss::Restored)),
             Command::Crash(node) => {
                 self.disks.faulty(node).filter(|_| !self.is_written(node))?;
                 Some((node, if self.has_forgotten(node) { DiskLoss::Forgotten } else { DiskLoss::Unwritten }))
@@ -97,35 +97,35 @@ impl<P: Protocol> World<P> {
     }
 
     /// Applies a checked disk command.
-    pub(super) fn apply_disk_command(&mut self, node: NodeId, deed: DiskDeed) {
+    pub(super) fn apply_disk_command(&mut self, node: NodeId, action: DiskAction) {
         let put = |cells: &mut Vec<Cell<P::State, P::Durable>>, disk| cells[node.index()] = Cell::Down(disk);
-        match deed {
-            DiskDeed::Hang | DiskDeed::Forget => {
+        match action {
+            DiskAction::Hang | DiskAction::Forget => {
                 let (written, has_forgotten) = (self.written(node), Shown(self.has_forgotten(node)));
-                let state = if deed == DiskDeed::Hang { DiskState::Hangs } else { DiskState::Forgets };
+                let state = if action == DiskAction::Hang { DiskState::Hangs } else { DiskState::Forgets };
                 self.disks.faulty.retain(|disk| disk.node != node);
                 self.disks.faulty.push(Faulty { node, state, written, has_forgotten });
                 self.kernel.wait_for_disk(node, false);
                 self.after_write(node);
             }
-            DiskDeed::Mend => {
+            DiskAction::Mend => {
                 self.disks.faulty.retain(|disk| disk.node != node);
                 self.kernel.wait_for_disk(node, false);
             }
-            DiskDeed::Copy => {
+            DiskAction::Copy => {
                 let disk = self.written(node);
                 self.disks.copies.retain(|(of, _)| *of != node);
                 self.disks.copies.push((node, disk));
             }
-            DiskDeed::Wipe => put(&mut self.nodes.cells, P::Durable::default()),
-            DiskDeed::Restore => {
+            DiskAction::Wipe => put(&mut self.nodes.cells, P::Durable::default()),
+            DiskAction::Restore => {
                 if let Some((_, disk)) = self.disks.copies.iter().find(|(of, _)| *of == node) {
                     put(&mut self.nodes.cells, disk.clone());
                 }
             }
         }
         // The content was replaced, so a later crash must not bring back the old content.
-        if matches!(deed, DiskDeed::Wipe | DiskDeed::Restore) {
+        if matches!(action, DiskAction::Wipe | DiskAction::Restore) {
             let disk = self.disk(node);
             self.disks
                 .faulty

@@ -138,7 +138,7 @@ impl Task for Explore {
             frontier: checker.frontier,
             random_runs: random.random_runs,
             discarded_paths: random.passed_over,
-            is_shortening: random.is_shrinking,
+            is_shortening: random.is_shortening,
         }
     }
 
@@ -162,6 +162,6 @@ impl Task for Explore {
     }
 
     fn is_finishing(&self) -> bool {
-        self.search.far().is_shrinking
+        self.search.far().is_shortening
     }
 }

@@ -48,7 +48,7 @@ impl System {
     pub(crate) fn random_run(&self, seed: u64, variant: &[Setting]) -> Result<Session> {
         let params = [&(self.random_params)(seed), variant].concat();
         let down_max = seed.is_multiple_of(2).then_some(usize::MAX);
-        let plan = Plan { deeds: self.commands, gap_max_us: self.gap_max_us, down_max, ..Plan::default() };
+        let plan = Plan { commands: self.commands, gap_max_us: self.gap_max_us, down_max, ..Plan::default() };
         let entry = registry::find(self.slug)?;
         let planned = chaos::run(entry, &params, seed, &plan)?.recipe;
         let mut commands = BTreeMap::from_iter(planned.commands);

@@ -12,7 +12,7 @@ use playground_core::view::Lens;
 
 #[test]
 fn what_busy_clients_see_is_linearizable_whatever_fails() {
-    let plan = Plan { deeds: 60, gap_max_us: 150 * MS, ..Plan::default() };
+    let plan = Plan { commands: 60, gap_max_us: 150 * MS, ..Plan::default() };
     for seed in seeds(150) {
         let n = [3, 5, 2, 4][(seed % 4) as usize];
         let params = [("n", n), ("clients", 5), ("window", 1 + seed % 5), ("entries-max", 1 + seed % 7)];
@@ -23,7 +23,7 @@ fn what_busy_clients_see_is_linearizable_whatever_fails() {
 #[test]
 fn random_faults_expose_a_leader_that_applies_over_gaps() {
     let entry = find("multi-paxos").unwrap();
-    let plan = Plan { deeds: 60, gap_max_us: 60 * MS, ..Plan::default() };
+    let plan = Plan { commands: 60, gap_max_us: 60 * MS, ..Plan::default() };
     let params = [("clients", 5), ("twin-apply-over-gap", 1)];
     let broken = (0..100).find(|seed| !chaos::run(entry, &params, *seed, &plan).unwrap().is_clean());
     assert!(broken.is_some(), "nobody finds the twin");

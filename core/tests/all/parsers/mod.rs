@@ -8,7 +8,7 @@ mod histories;
 mod links;
 mod run_language;
 
-use playground_core::action::{Command, CutFate, DiskDeed, Ways};
+use playground_core::action::{Command, CutFate, DiskAction, Ways};
 use playground_core::id::{MessageId, NodeId};
 use playground_core::kernel::{Latency, LinkProfile, Shape};
 use proptest::collection::vec;
@@ -107,7 +107,7 @@ fn link_profile() -> impl Strategy<Value = LinkProfile> {
 
 /// Returns a strategy for each variant of [`Command`], in the order of their declaration, for a cluster of `node_count` nodes.
 fn command_kinds(node_count: u16) -> Vec<BoxedStrategy<Command>> {
-    use DiskDeed::{Copy, Forget, Hang, Mend, Restore, Wipe};
+    use DiskAction::{Copy, Forget, Hang, Mend, Restore, Wipe};
     let node = || (0..node_count).prop_map(NodeId);
     let side = || vec(node(), 0..4);
     let message = || number().prop_map(MessageId);
@@ -144,7 +144,7 @@ fn command_kinds(node_count: u16) -> Vec<BoxedStrategy<Command>> {
             .prop_map(|(node, answers)| Command::Answer { node, answers })
             .boxed(),
         (node(), select(&[Hang, Forget, Mend, Wipe, Copy, Restore][..]))
-            .prop_map(|(node, deed)| Command::Disk { node, deed })
+            .prop_map(|(node, action)| Command::Disk { node, action })
             .boxed(),
         number().prop_map(|by_us| Command::Wait { by_us }).boxed(),
         (node(), byte()).prop_map(|(node, percent)| Command::ClockSpeed { node, percent }).boxed(),

@@ -8,8 +8,8 @@ use playground_core::chaos::{Plan, Report, run};
 use playground_core::time::MS;
 
 /// Everybody may be down at once, and things happen at the pace of the protocol.
-fn plan(deeds: u32, gap_max_ms: u64) -> Plan {
-    Plan { deeds, gap_max_us: gap_max_ms * MS, down_max: Some(usize::MAX), ..Plan::default() }
+fn plan(commands: u32, gap_max_ms: u64) -> Plan {
+    Plan { commands, gap_max_us: gap_max_ms * MS, down_max: Some(usize::MAX), ..Plan::default() }
 }
 
 fn chaos(params: &[(&str, u64)], seed: u64, plan: &Plan) -> Report {

@@ -19,7 +19,7 @@ fn run(params: &[(&str, u64)], seed: u64, plan: &Plan) -> Report {
 
 /// Returns a plan whose Byzantine replicas keep lying after the other faults have ended. PBFT promises liveness with up to f liars.
 fn liars(byzantine_max: usize) -> Plan {
-    Plan { byzantine_max, heal_liars: false, ..Plan::default() }
+    Plan { byzantine_max, repairs_byzantine: false, ..Plan::default() }
 }
 
 /// Small windows, so that checkpoints and full windows are part of every run.
@@ -38,7 +38,7 @@ fn crashes_cuts_and_losses_break_nothing_and_healed_replicas_agree() {
 fn as_many_liars_as_the_cluster_bears_break_nothing() {
     for seed in seeds(1) {
         let n = [4, 4, 5, 6, 7][(seed % 5) as usize];
-        let plan = Plan { deeds: 60, ..liars((n as usize - 1) / 3) };
+        let plan = Plan { commands: 60, ..liars((n as usize - 1) / 3) };
         let mut params = SMALL.to_vec();
         params.push(("n", n));
         run_clean("pbft", &params, seed, &plan);
@@ -54,7 +54,7 @@ fn liars_on_a_good_network_break_nothing() {
             cuts: false,
             links: false,
             clocks: false,
-            deeds: 80,
+            commands: 80,
             gap_max_us: 200 * MS,
             ..liars((n as usize - 1) / 3)
         };
@@ -67,8 +67,8 @@ fn liars_on_a_good_network_break_nothing() {
 /// PBFT guarantees liveness with up to f Byzantine replicas. With f + 1, progress can stop until they are honest again.
 #[test]
 fn more_liars_than_it_bears_keep_it_from_its_goal_as_long_as_they_lie() {
-    let is_stopped = |heal_liars: bool, seed: u64| {
-        !run(&SMALL, seed, &Plan { heal_liars, deeds: 60, ..liars(2) }).missed.is_empty()
+    let is_stopped = |repairs_byzantine: bool, seed: u64| {
+        !run(&SMALL, seed, &Plan { repairs_byzantine, commands: 60, ..liars(2) }).missed.is_empty()
     };
     // The search begins at the first seed that is known to stop the cluster.
     let found = (57..400).find(|seed| is_stopped(false, *seed)).expect("two of four stop it");

@@ -166,7 +166,7 @@ fn snapshots_hand_overs_and_changes_of_members_break_nothing() {
         let features = ALL_FEATURES[(seed % 6) as usize];
         let mut params = vec![("clients", 3), ("client-load-ms", 700)];
         params.extend(features);
-        let plan = Plan { deeds: 100, gap_max_us: 250 * MS, ..Plan::default() };
+        let plan = Plan { commands: 100, gap_max_us: 250 * MS, ..Plan::default() };
         let report = run_clean("raft", &params, seed, &plan);
         for (sum, own) in done.iter_mut().zip(steered(&report.recipe)) {
             *sum += own;

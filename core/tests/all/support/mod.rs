@@ -17,7 +17,7 @@ pub(crate) use chance::Chance;
 pub(crate) use dice::Dice;
 pub(crate) use folders::{core_folder, protocol_folder, protocol_folders};
 pub(crate) use play::{Play, broken, fact, log, role};
-use playground_core::action::{Command, CutFate, DiskDeed, Ways};
+use playground_core::action::{Command, CutFate, DiskAction, Ways};
 use playground_core::id::{MessageId, NodeId};
 use playground_core::kernel::{Latency, LinkProfile, Shape};
 use playground_core::protocol::Meta;
@@ -31,8 +31,14 @@ pub(crate) use runs::{
 };
 pub(crate) use table::{check_table, number};
 
-const DISK_DEEDS: [DiskDeed; 6] =
-    [DiskDeed::Hang, DiskDeed::Forget, DiskDeed::Mend, DiskDeed::Wipe, DiskDeed::Copy, DiskDeed::Restore];
+const DISK_ACTIONS: [DiskAction; 6] = [
+    DiskAction::Hang,
+    DiskAction::Forget,
+    DiskAction::Mend,
+    DiskAction::Wipe,
+    DiskAction::Copy,
+    DiskAction::Restore,
+];
 
 /// Returns the seeds for a random test: `0..few`, unless an environment variable such as `CHAOS_SEEDS=100000` overrides the count.
 pub(crate) fn seeds(few: u64) -> std::ops::Range<u64> {
@@ -103,7 +109,7 @@ pub(crate) fn random_command(chance: &mut Chance, meta: &Meta, frame: &Frame) ->
         16 => Command::ClockDrift { node: node(chance), ppm: chance.below(2_000_000) as i32 - 1_000_000 },
         17 => Command::Byzantine { node: node(chance), behaviour: chance.below(4) as u8 },
         18 => Command::Manual(chance.below(3) == 0),
-        19 => Command::Disk { node: node(chance), deed: DISK_DEEDS[chance.below(6) as usize] },
+        19 => Command::Disk { node: node(chance), action: DISK_ACTIONS[chance.below(6) as usize] },
         20 => Command::ClockSpeed { node: node(chance), percent: [0, 1, 70, 200][chance.below(4) as usize] },
         _ => random_operation(chance, meta, nodes),
     }

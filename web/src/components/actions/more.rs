@@ -6,7 +6,7 @@ use crate::components::commands::{OfferedCommand, clock_jumps};
 use crate::components::controls::CutForm;
 use crate::state::{NoticeAction, RunAction, Scene, Selection, use_scene};
 use crate::ui::{Button, ByAddress, Fold};
-use playground_engine::action::{Command, DiskDeed};
+use playground_engine::action::{Command, DiskAction};
 use playground_engine::toolkit::sliders::CLOCK_SPEED;
 use playground_engine::view::NodeFrame;
 use yew::prelude::*;
@@ -87,17 +87,17 @@ fn clock_commands(scene: &Scene, node: &NodeFrame) -> Html {
 /// Renders a button for each command to a node's disk.
 pub(super) fn disk_commands(scene: &Scene, node: &NodeFrame) -> Html {
     let commands = [
-        ("Hang", "stops completing writes, so messages that depend on them wait", DiskDeed::Hang),
-        ("Lose writes", "acknowledges writes from now on, but loses them in a crash", DiskDeed::Forget),
-        ("Repair", "works again", DiskDeed::Mend),
-        ("Back up", "is backed up, so that you can restore it later", DiskDeed::Copy),
-        ("Restore", "is restored from its backup", DiskDeed::Restore),
-        ("Wipe", "is replaced by an empty one", DiskDeed::Wipe),
+        ("Hang", "stops completing writes, so messages that depend on them wait", DiskAction::Hang),
+        ("Lose writes", "acknowledges writes from now on, but loses them in a crash", DiskAction::Forget),
+        ("Repair", "works again", DiskAction::Mend),
+        ("Back up", "is backed up, so that you can restore it later", DiskAction::Copy),
+        ("Restore", "is restored from its backup", DiskAction::Restore),
+        ("Wipe", "is replaced by an empty one", DiskAction::Wipe),
     ]
-    .map(|(label, effect, deed)| OfferedCommand {
+    .map(|(label, effect, action)| OfferedCommand {
         label: label.into(),
         description: format!("{label}: the disk of {} {effect}", node.name),
-        command: Command::Disk { node: node.id, deed },
+        command: Command::Disk { node: node.id, action },
     });
     command_row(scene, commands)
 }

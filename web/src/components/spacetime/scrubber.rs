@@ -5,7 +5,7 @@ use crate::components::step_slider::StepSlider;
 use crate::components::tools::likelihood::{ScrubberCurve, use_has_likelihood};
 use crate::playback::marks::{first_harms, insert_anomaly, is_anomaly};
 use crate::state::{RunAction, use_run, use_scene};
-use playground_engine::action::{Command, DiskDeed};
+use playground_engine::action::{Command, DiskAction};
 use playground_engine::internal::{MarkLabel, MarkLabels};
 use playground_engine::trace::{Mark, MarkKind};
 use playground_scene::geometry::Point;
@@ -93,7 +93,7 @@ fn fault_name(command: &Command) -> &'static str {
         Command::ClockJump { .. } | Command::ClockDrift { .. } => "clock",
         Command::Byzantine { behaviour: 0, .. } => "honest",
         Command::Byzantine { .. } => "Byzantine",
-        Command::Disk { deed: DiskDeed::Mend, .. } => "repair",
+        Command::Disk { action: DiskAction::Mend, .. } => "repair",
         Command::Disk { .. } => "disk",
         _ => "fault",
     }

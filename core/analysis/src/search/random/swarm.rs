@@ -4,7 +4,7 @@
 use super::Mix;
 use crate::faults::{Draw, has_custom_requests};
 use crate::search::FaultKind;
-use playground_engine::action::{Command, DiskDeed};
+use playground_engine::action::{Command, DiskAction};
 use playground_engine::internal::Stream;
 use playground_engine::kernel::{Latency, LinkProfile, Shape};
 use playground_engine::protocol::{OperationKind, OperationSpec};
@@ -27,9 +27,9 @@ const fn draws(kind: FaultKind) -> &'static [(u32, Draw<'static>)] {
         ],
         FaultKind::Byzantine => &[(6, Draw::Byzantine)],
         FaultKind::Disk => &[
-            (3, Draw::DiskWhileDown(DiskDeed::Wipe)),
-            (1, Draw::Disk(DiskDeed::Forget)),
-            (1, Draw::Disk(DiskDeed::Hang)),
+            (3, Draw::DiskWhileDown(DiskAction::Wipe)),
+            (1, Draw::Disk(DiskAction::Forget)),
+            (1, Draw::Disk(DiskAction::Hang)),
         ],
     }
 }

@@ -1,7 +1,7 @@
 //! Validates a command before anything changes, so that a refused command has no effect.
 
 use super::AnyWorld;
-use crate::base::action::{Command, DiskDeed};
+use crate::base::action::{Command, DiskAction};
 use crate::base::id::{MessageId, NodeId};
 use crate::base::member::MemberKind;
 use crate::run::refusal::Refusal;
@@ -72,7 +72,7 @@ impl dyn AnyWorld + '_ {
             }
             Command::Reseed(_) => Ok(()),
             Command::Answer { node, .. } => self.status(*node).map(|_| ()),
-            Command::Disk { node, deed } => self.check_disk(*node, *deed),
+            Command::Disk { node, action } => self.check_disk(*node, *action),
             Command::Operate { node, operation, args } => self.check_operation(*node, *operation, args),
         }
     }
@@ -85,15 +85,15 @@ impl dyn AnyWorld + '_ {
         }
     }
 
-    fn check_disk(&self, node: NodeId, deed: DiskDeed) -> Result<(), Refusal> {
+    fn check_disk(&self, node: NodeId, action: DiskAction) -> Result<(), Refusal> {
         let is_down = self.status(node)? == Status::Crashed;
         let state = self.disk_state(node);
-        match deed {
-            DiskDeed::Wipe | DiskDeed::Restore if !is_down => Err(Refusal::NotCrashed(node)),
-            DiskDeed::Restore if !self.has_disk_copy(node) => Err(Refusal::NoCopy(node)),
-            DiskDeed::Mend if state == DiskState::Works => Err(Refusal::DiskIsSo(node, state)),
-            DiskDeed::Hang if state == DiskState::Hangs => Err(Refusal::DiskIsSo(node, state)),
-            DiskDeed::Forget if state == DiskState::Forgets => Err(Refusal::DiskIsSo(node, state)),
+        match action {
+            DiskAction::Wipe | DiskAction::Restore if !is_down => Err(Refusal::NotCrashed(node)),
+            DiskAction::Restore if !self.has_disk_copy(node) => Err(Refusal::NoCopy(node)),
+            DiskAction::Mend if state == DiskState::Works => Err(Refusal::DiskIsSo(node, state)),
+            DiskAction::Hang if state == DiskState::Hangs => Err(Refusal::DiskIsSo(node, state)),
+            DiskAction::Forget if state == DiskState::Forgets => Err(Refusal::DiskIsSo(node, state)),
             _ => Ok(()),
         }
     }

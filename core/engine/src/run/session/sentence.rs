@@ -1,6 +1,6 @@
 //! Formats commands and operations as text, on demand.
 
-use crate::base::action::{Command, CutFate, DiskDeed, Ways};
+use crate::base::action::{Command, CutFate, DiskAction, Ways};
 use crate::base::id::NodeId;
 use crate::base::link::{Latency, LinkProfile, Shape};
 use crate::base::member::Member;
@@ -69,7 +69,7 @@ pub(super) fn command_title(
         Command::Manual(false) => "resume automatic delivery".into(),
         Command::Reseed(seed) => format!("continue with seed {seed}"),
         Command::Answer { node, answers } => format!("let {} choose {answers:?}", n(node)),
-        Command::Disk { node, deed } => format!("{} of {}", disk_title(*deed), n(node)),
+        Command::Disk { node, action } => format!("{} of {}", disk_title(*action), n(node)),
         Command::Operate { node, operation, args } => {
             format!("{} at {}", titled_call(*operation, args, operations), n(node))
         }
@@ -97,7 +97,7 @@ pub(super) fn command_label(command: &Command, operations: &'static [OperationSp
         Command::ClockJump { .. } => "clock jumped".into(),
         Command::ClockDrift { .. } | Command::ClockSpeed { .. } => "clock rate changed".into(),
         Command::Byzantine { behaviour: 0, .. } => "honest again".into(),
-        Command::Disk { deed, .. } => disk_title(*deed).into(),
+        Command::Disk { action, .. } => disk_title(*action).into(),
         _ => return None,
     })
 }
@@ -155,8 +155,8 @@ pub(super) fn command_sentence<'a>(
         Command::ClockDrift { node, ppm } => {
             plain(&format!("From now on {}", clock_drift(&name(roster, *node), "runs", *ppm)))
         }
-        Command::Disk { node, deed } => {
-            SentenceBuilder::default().text("The disk of ").node(roster, *node).text(disk_effect(*deed))
+        Command::Disk { node, action } => {
+            SentenceBuilder::default().text("The disk of ").node(roster, *node).text(disk_effect(*action))
         }
         Command::Manual(true) => plain("From now on every message is held until it is chosen for delivery"),
         Command::Manual(false) => plain("Messages are delivered automatically again"),
@@ -166,26 +166,26 @@ pub(super) fn command_sentence<'a>(
 }
 
 /// Returns the title of a disk command, to be followed by `of n1`.
-const fn disk_title(deed: DiskDeed) -> &'static str {
-    match deed {
-        DiskDeed::Hang => "hang the disk",
-        DiskDeed::Forget => "lose writes on the disk",
-        DiskDeed::Mend => "repair the disk",
-        DiskDeed::Wipe => "wipe the disk",
-        DiskDeed::Copy => "back up the disk",
-        DiskDeed::Restore => "restore the disk",
+const fn disk_title(action: DiskAction) -> &'static str {
+    match action {
+        DiskAction::Hang => "hang the disk",
+        DiskAction::Forget => "lose writes on the disk",
+        DiskAction::Mend => "repair the disk",
+        DiskAction::Wipe => "wipe the disk",
+        DiskAction::Copy => "back up the disk",
+        DiskAction::Restore => "restore the disk",
     }
 }
 
 /// Describes the effect of a disk command, to follow `The disk of n1`.
-const fn disk_effect(deed: DiskDeed) -> &'static str {
-    match deed {
-        DiskDeed::Hang => " hangs: writes stall, and so do the messages that depend on them",
-        DiskDeed::Forget => " stops syncing: a crash will lose every write from now on",
-        DiskDeed::Mend => " works again and completes its pending writes",
-        DiskDeed::Wipe => " is replaced by an empty one",
-        DiskDeed::Copy => " is backed up",
-        DiskDeed::Restore => " is restored from its backup",
+const fn disk_effect(action: DiskAction) -> &'static str {
+    match action {
+        DiskAction::Hang => " hangs: writes stall, and so do the messages that depend on them",
+        DiskAction::Forget => " stops syncing: a crash will lose every write from now on",
+        DiskAction::Mend => " works again and completes its pending writes",
+        DiskAction::Wipe => " is replaced by an empty one",
+        DiskAction::Copy => " is backed up",
+        DiskAction::Restore => " is restored from its backup",
     }
 }
 

@@ -6,7 +6,7 @@ use playground_engine::recipe::Recipe;
 
 /// A smaller run that breaks the same property.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Shrunk {
+pub struct Shortened {
     /// The run, ending with the step that breaks the property.
     pub recipe: Recipe,
     /// Number of candidate runs tried.
@@ -20,10 +20,10 @@ pub struct Shrunk {
 ///
 /// # Errors
 /// Fails if the recipe cannot be opened.
-pub fn shrink(entry: &Entry, recipe: &Recipe, property: &str) -> Result<Shrunk, OpenError> {
+pub fn shorten(entry: &Entry, recipe: &Recipe, property: &str) -> Result<Shortened, OpenError> {
     let Some(mut shortener) = Shortener::for_failure(entry.open(recipe)?, 0, property) else {
-        return Ok(Shrunk { recipe: recipe.clone(), attempts: 0 });
+        return Ok(Shortened { recipe: recipe.clone(), attempts: 0 });
     };
     while shortener.advance_within_limit() {}
-    Ok(Shrunk { recipe: shortener.best().recipe, attempts: shortener.progress().attempts })
+    Ok(Shortened { recipe: shortener.best().recipe, attempts: shortener.progress().attempts })
 }
