@@ -120,7 +120,6 @@ pub mod internal {
     pub use crate::protocol::program_hooks::ProgramHooks;
     pub use crate::protocol::recovery::Recovery;
     pub use crate::run::coverage::ProgramCoverage;
-    pub use crate::run::mark_label::{MarkLabel, MarkLabels};
     pub use crate::run::program_source::{PROGRAM_PREFIX, ProgramSource, SOURCE_BYTES_MAX};
     pub use crate::run::vocabulary::OtherModes;
     pub use crate::spec::action::{ProgramWords, SENTENCE_RULE};

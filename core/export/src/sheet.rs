@@ -62,11 +62,9 @@ impl Sheets {
             session.seek(trace.excerpt.last_step());
             let frame = session.frame(&Lens::BARE);
             let story = Story::of(&session.illustrate(&frame).1);
-            let (marks, mark_labels) = (session.marks().to_vec(), session.mark_labels());
             Annotations {
                 story,
-                marks,
-                mark_labels,
+                marks: session.marks().to_vec(),
                 ..annotations(trace, options.pictured_steps().is_none())
             }
         });

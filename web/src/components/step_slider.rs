@@ -4,7 +4,6 @@ use crate::components::mark_shape::{anomaly_shape, mark_shape};
 use crate::playback::marks::{is_anomaly, thinned};
 use crate::ui::hooks::use_element_size;
 use crate::ui::{dom, paint};
-use playground_engine::internal::MarkLabels;
 use playground_engine::trace::{Mark, MarkKind};
 use playground_scene::geometry::Point;
 use playground_scene::path::{PathData, px};
@@ -43,11 +42,8 @@ pub(super) struct StepSliderProps {
     /// The current step's time, for screen readers.
     pub time: AttrValue,
     pub marks: Rc<Vec<Mark>>,
-    /// The shapes that a program has given to `marks`.
-    #[prop_or_default]
-    pub labels: Rc<MarkLabels>,
     /// Returns the label for an event marker, in one or two words.
-    pub name: Callback<Mark, &'static str>,
+    pub name: Callback<Mark, String>,
     /// Returns a mark's tooltip.
     pub describe: Callback<Mark, String>,
     /// Renders what lies under the track, given the position of step 0 and the width of a step.
@@ -67,11 +63,10 @@ pub(super) fn StepSlider(props: &StepSliderProps) -> Html {
 
     let seek_to_pointer = {
         let (node, marks, on_seek) = (node.clone(), props.marks.clone(), props.on_seek.clone());
-        let labels = props.labels.clone();
         move |event: &PointerEvent, snaps: bool| {
             let Some(element) = node.cast::<Element>() else { return };
             let x = dom::pointer_position(&element, event).x;
-            let target = track.step_at(x, if snaps { &marks } else { &[] }, &labels);
+            let target = track.step_at(x, if snaps { &marks } else { &[] });
             if target != step {
                 on_seek.emit(target);
             }
@@ -147,24 +142,23 @@ impl Track {
     }
 
     /// Returns the marks that fit on the track, with their x coordinates.
-    fn visible_marks(&self, marks: &[Mark], labels: &MarkLabels) -> Vec<(f64, Mark)> {
-        let is_key =
-            |mark: &&Mark| KEY_KINDS.contains(&mark.kind) || labels.shape_of(mark) == MarkKind::Decided;
+    fn visible_marks(&self, marks: &[Mark]) -> Vec<(f64, Mark)> {
+        let is_key = |mark: &&Mark| KEY_KINDS.contains(&mark.kind) || mark.shape() == MarkKind::Decided;
         // Key events that fill more than half of the track would single out nothing.
         let shows_key_events = marks.iter().all(|mark| mark.kind != MarkKind::Elected)
             && marks.iter().filter(is_key).count() as f64 * MARK_WIDTH <= self.length / 2.0;
         let shown: Vec<Mark> = marks
             .iter()
-            .filter(|mark| KINDS.contains(&labels.shape_of(mark)) || shows_key_events && is_key(mark))
-            .copied()
+            .filter(|mark| KINDS.contains(&mark.shape()) || shows_key_events && is_key(mark))
+            .cloned()
             .collect();
         let pitch = if self.length < SHORT_TRACK { 1.6 * MARK_WIDTH } else { MARK_WIDTH };
-        thinned(&shown, labels, |mark| self.x(mark.step), pitch)
+        thinned(&shown, |mark| self.x(mark.step), pitch)
     }
 
     /// Returns the step at an x coordinate, or the step of one of `snap_to` if that mark is close.
-    fn step_at(&self, x: f64, snap_to: &[Mark], labels: &MarkLabels) -> u64 {
-        let marks = self.visible_marks(snap_to, labels);
+    fn step_at(&self, x: f64, snap_to: &[Mark]) -> u64 {
+        let marks = self.visible_marks(snap_to);
         if let Some((_, mark)) = marks.iter().find(|(mark_x, _)| (mark_x - x).abs() <= SNAP_DISTANCE) {
             return mark.step;
         }
@@ -177,14 +171,14 @@ impl Track {
 fn drawing(props: &StepSliderProps, track: Track, width: f64) -> Html {
     let line_to =
         |step| PathData::polyline(&[Point::new(MARGIN, TRACK_Y), Point::new(track.x(step), TRACK_Y)]).0;
-    let visible = track.visible_marks(&props.marks, &props.labels);
-    let marks = visible.iter().map(|&(x, mark)| {
-        let center = Point::new(x, TRACK_Y);
-        let tooltip = props.describe.emit(mark);
+    let visible = track.visible_marks(&props.marks);
+    let marks = visible.iter().map(|(x, mark)| {
+        let center = Point::new(*x, TRACK_Y);
+        let tooltip = props.describe.emit(mark.clone());
         if is_anomaly(mark) {
             anomaly_shape(center, &tooltip)
         } else {
-            mark_shape(props.labels.shape_of(&mark), center, tooltip)
+            mark_shape(mark.shape(), center, tooltip)
         }
     });
     html! {
@@ -204,15 +198,15 @@ fn names(marks: &[(f64, Mark)], props: &StepSliderProps, width: f64) -> Vec<Shap
     let (mut shapes, mut taken) = (vec![], Vec::<(f64, f64)>::new());
     for kind in KINDS {
         let color = if kind == MarkKind::Violation { Color::Danger } else { Color::Ink2 };
-        for &(x, mark) in marks.iter().filter(|(_, mark)| props.labels.shape_of(mark) == kind) {
-            let text = props.name.emit(mark);
-            let length = Font::SMALL.width(text);
+        for (x, mark) in marks.iter().filter(|(_, mark)| mark.shape() == kind) {
+            let text = props.name.emit(mark.clone());
+            let length = Font::SMALL.width(&text);
             let left = (x - length / 2.0).min(width - length - NAME_MARGIN).max(0.0);
             let right = left + length + NAME_GAP;
             if length <= width && taken.iter().all(|&(from, to)| right <= from || to <= left) {
                 taken.push((left, right));
                 shapes.push(
-                    Shape::text(Point::new(left, NAMES_Y), Anchor::Start, Font::SMALL, text).fill(color),
+                    Shape::text(Point::new(left, NAMES_Y), Anchor::Start, Font::SMALL, &text).fill(color),
                 );
             }
         }
@@ -243,13 +237,10 @@ mod tests {
 
     #[test]
     fn key_events_are_marked_if_they_are_few_and_the_run_has_no_election() {
-        let mark = |step, kind| Mark { step, at: Time(step), node: None, kind, number: 0 };
+        let mark = |step, kind| Mark { step, at: Time(step), node: None, kind, number: 0, label: None };
         let track = Track::new(100, 400.0);
-        let shown = |marks: &[Mark]| {
-            Vec::from_iter(
-                track.visible_marks(marks, &MarkLabels::default()).iter().map(|(_, mark)| mark.step),
-            )
-        };
+        let shown =
+            |marks: &[Mark]| Vec::from_iter(track.visible_marks(marks).iter().map(|(_, mark)| mark.step));
         assert_eq!(shown(&[mark(10, MarkKind::Turn), mark(50, MarkKind::Fault)]), [10, 50]);
         assert_eq!(shown(&[mark(10, MarkKind::Turn), mark(50, MarkKind::Elected)]), [50]);
         assert!(shown(&Vec::from_iter((0..14).map(|step| mark(step, MarkKind::Turn)))).is_empty());

@@ -1,6 +1,5 @@
 //! Chooses which marks to show where several would overlap. A mark is a step of interest, such as an election.
 
-use playground_engine::internal::MarkLabels;
 use playground_engine::session::Session;
 use playground_engine::time::Time;
 use playground_engine::trace::{Mark, MarkKind};
@@ -34,37 +33,39 @@ pub fn insert_anomaly(marks: &mut Vec<Mark>, step: u64) {
     let index = marks.partition_point(|mark| mark.step <= step);
     marks.insert(
         index,
-        Mark { step, at: Time(0), node: None, kind: MarkKind::Violation, number: ANOMALY_NUMBER },
+        Mark {
+            step,
+            at: Time(0),
+            node: None,
+            kind: MarkKind::Violation,
+            number: ANOMALY_NUMBER,
+            label: None,
+        },
     );
 }
 
 /// Returns whether `mark` comes from [`insert_anomaly`].
-pub fn is_anomaly(mark: Mark) -> bool {
+pub fn is_anomaly(mark: &Mark) -> bool {
     mark.kind == MarkKind::Violation && mark.number == ANOMALY_NUMBER
 }
 
 /// Thins out timeline markers so that their positions are at least `pitch` apart, keeping the more important of two that are too close.
 /// Returns each remaining marker with its position. `marks` must be sorted by position.
-pub fn thinned(
-    marks: &[Mark],
-    labels: &MarkLabels,
-    position: impl Fn(&Mark) -> f64,
-    pitch: f64,
-) -> Vec<(f64, Mark)> {
+pub fn thinned(marks: &[Mark], position: impl Fn(&Mark) -> f64, pitch: f64) -> Vec<(f64, Mark)> {
     let mut kept: Vec<(f64, Mark)> = Vec::new();
     for mark in marks {
         let x = position(mark);
         match kept.last_mut().filter(|last| x - last.0 < pitch) {
-            Some(last) if importance(*mark, labels) > importance(last.1, labels) => *last = (x, *mark),
+            Some(last) if importance(mark) > importance(&last.1) => *last = (x, mark.clone()),
             Some(_) => {}
-            None => kept.push((x, *mark)),
+            None => kept.push((x, mark.clone())),
         }
     }
     kept
 }
 
-fn importance(mark: Mark, labels: &MarkLabels) -> u8 {
-    match labels.shape_of(&mark) {
+fn importance(mark: &Mark) -> u8 {
+    match mark.shape() {
         MarkKind::Violation if !is_anomaly(mark) => 7,
         MarkKind::Violation => 6,
         MarkKind::Elected => 5,
@@ -96,28 +97,26 @@ mod tests {
 
     #[test]
     fn an_anomaly_hides_a_fault_but_not_a_violation() {
-        let mark = |step, kind| Mark { step, at: Time(step), node: None, kind, number: 0 };
+        let mark = |step, kind| Mark { step, at: Time(step), node: None, kind, number: 0, label: None };
         let mut marks = vec![mark(1, MarkKind::Fault), mark(51, MarkKind::Violation)];
         insert_anomaly(&mut marks, 50);
         insert_anomaly(&mut marks, 2);
-        let kept = thinned(&marks, &MarkLabels::default(), |mark| mark.step as f64, 10.0);
-        let kept = Vec::from_iter(kept.iter().map(|(_, mark)| (mark.step, is_anomaly(*mark))));
+        let kept = thinned(&marks, |mark| mark.step as f64, 10.0);
+        let kept = Vec::from_iter(kept.iter().map(|(_, mark)| (mark.step, is_anomaly(mark))));
         assert_eq!(kept, [(2, true), (51, false)]);
     }
 
     #[test]
     fn of_overlapping_marks_the_most_important_is_kept() {
-        let mark = |step, kind| Mark { step, at: Time(step), node: None, kind, number: 0 };
+        let mark = |step, kind| Mark { step, at: Time(step), node: None, kind, number: 0, label: None };
         let marks = [
             mark(1, MarkKind::NewTerm),
             mark(2, MarkKind::Violation),
             mark(11, MarkKind::Decided),
             mark(90, MarkKind::Operation),
         ];
-        let kinds: Vec<_> = thinned(&marks, &MarkLabels::default(), |mark| mark.step as f64, 10.0)
-            .iter()
-            .map(|(_, mark)| mark.kind)
-            .collect();
+        let kinds: Vec<_> =
+            thinned(&marks, |mark| mark.step as f64, 10.0).iter().map(|(_, mark)| mark.kind).collect();
         assert_eq!(kinds, [MarkKind::Violation, MarkKind::Operation]);
     }
 }

@@ -7,7 +7,6 @@
 pub(crate) mod advice;
 pub(crate) mod any_world;
 pub(crate) mod coverage;
-pub(crate) mod mark_label;
 pub mod measure;
 pub(crate) mod meta;
 mod notation;

@@ -2,9 +2,10 @@
 
 use crate::base::id::NodeId;
 use crate::base::time::Time;
+use std::sync::Arc;
 
 /// A notable step.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Mark {
     /// The step number.
     pub step: u64,
@@ -16,6 +17,25 @@ pub struct Mark {
     pub kind: MarkKind,
     /// The number given by the protocol, such as the term that began or the slot that was chosen; otherwise 0.
     pub number: u64,
+    /// The shape and name that a program has given to this key event or operation. A label is only drawn: conditions, stops and
+    /// searches read `kind`.
+    pub label: Option<MarkLabel>,
+}
+
+impl Mark {
+    /// Returns the kind whose shape is drawn for this mark.
+    pub fn shape(&self) -> MarkKind {
+        self.label.as_ref().map_or(self.kind, |label| label.shape)
+    }
+}
+
+/// How a mark is drawn and named. Of two labels, the lesser is the more notable.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct MarkLabel {
+    /// The kind whose shape is drawn.
+    pub shape: MarkKind,
+    /// The name in tooltips and legends.
+    pub name: Arc<str>,
 }
 
 /// Why a step is notable. The session shows marked steps, and `next mark` stops at them.

@@ -35,9 +35,8 @@ impl Endings {
         let mut session = entry.open(&scenario.recipe()).unwrap();
         let measures = session.measures().values;
         self.formulas.extend(measures.iter().filter(|own| own.theory.is_some()).map(|own| own.id.to_owned()));
-        let labels = session.mark_labels();
         for mark in session.marks() {
-            let is_named = labels.of(mark).is_some();
+            let is_named = mark.label.is_some();
             assert!(is_named || mark.kind != MarkKind::Turn, "{name}@{}: a key event has no name", mark.step);
             self.has_named_event |= is_named;
         }

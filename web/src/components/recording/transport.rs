@@ -34,9 +34,9 @@ pub(super) fn Transport(TransportProps { handle, on_help }: &TransportProps) -> 
     let name = {
         let timeline = timeline.clone();
         Callback::from(move |mark: Mark| match mark.kind {
-            MarkKind::Fault if timeline.events()[mark.step as usize].is_end => "repair",
-            MarkKind::Fault => "fault",
-            _ => "evidence",
+            MarkKind::Fault if timeline.events()[mark.step as usize].is_end => "repair".to_owned(),
+            MarkKind::Fault => "fault".to_owned(),
+            _ => "evidence".to_owned(),
         })
     };
     let marked_steps = || marks.iter().map(|mark| mark.step as usize);
@@ -114,7 +114,7 @@ fn marks(viewer: &Viewer) -> Vec<Mark> {
     let mark = |event: Event| {
         let step = viewer.timeline.events().binary_search(&event).ok()? as u64;
         let kind = if matches!(event.item, Item::Fault(_)) { MarkKind::Fault } else { MarkKind::Violation };
-        Some(Mark { step, at: Time(event.time_us), node: None, kind, number: 0 })
+        Some(Mark { step, at: Time(event.time_us), node: None, kind, number: 0, label: None })
     };
     events.into_iter().filter_map(mark).collect()
 }

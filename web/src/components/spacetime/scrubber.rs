@@ -6,7 +6,6 @@ use crate::components::tools::likelihood::{ScrubberCurve, use_has_likelihood};
 use crate::playback::marks::{first_harms, insert_anomaly, is_anomaly};
 use crate::state::{RunAction, use_run, use_scene};
 use playground_engine::action::{Command, DiskDeed};
-use playground_engine::internal::{MarkLabel, MarkLabels};
 use playground_engine::trace::{Mark, MarkKind};
 use playground_scene::geometry::Point;
 use std::rc::Rc;
@@ -18,7 +17,6 @@ struct Events {
     harms: Vec<(u64, &'static str)>,
     /// The run's marks, with a mark for each of `harms`.
     marks: Rc<Vec<Mark>>,
-    labels: Rc<MarkLabels>,
     /// Keeps the run's marks alive, so that their memory address cannot be reused for other marks.
     _run_marks: Rc<Vec<Mark>>,
 }
@@ -40,30 +38,30 @@ pub fn Scrubber() -> Html {
             commands: session.recipe().commands,
             harms,
             marks: Rc::new(marks),
-            labels: Rc::new(session.mark_labels()),
             _run_marks: run.marks.clone(),
         }
     });
-    let (marks, labels) = (memo.marks.clone(), memo.labels.clone());
+    let marks = memo.marks.clone();
     let name = Callback::from(move |mark: Mark| {
         let Events { commands, harms, .. } = &*memo;
         // As in the step's sentence, a harm names the violation of its step.
         let harm = harms.iter().find(|(step, _)| mark.kind == MarkKind::Violation && *step == mark.step);
         if let Some(&(_, title)) = harm {
-            return title;
+            return title.to_owned();
         }
-        match commands.binary_search_by_key(&mark.step, |(after, _)| after + 1) {
+        let name = match commands.binary_search_by_key(&mark.step, |(after, _)| after + 1) {
             Ok(index) if mark.kind == MarkKind::Fault => fault_name(&commands[index].1),
             // Only a Byzantine node causes a fault without a command. It may lie, delay or stay silent.
             Err(_) if mark.kind == MarkKind::Fault => "misbehaves",
-            _ => memo.labels.of(&mark).unwrap_or_else(|| MarkLabel::of_kind(meta, mark.kind)).name,
-        }
+            _ => mark.label.as_ref().map_or(meta.mark_words(mark.kind)[0], |label| &*label.name),
+        };
+        name.to_owned()
     });
     let describe = {
         let name = name.clone();
         Callback::from(move |mark: Mark| {
-            let text = format!("{}: step {}", name.emit(mark), mark.step);
-            if is_anomaly(mark) { text } else { format!("{text}, {}", mark.at) }
+            let text = format!("{}: step {}", name.emit(mark.clone()), mark.step);
+            if is_anomaly(&mark) { text } else { format!("{text}, {}", mark.at) }
         })
     };
     let has_likelihood = use_has_likelihood();
@@ -71,7 +69,7 @@ pub fn Scrubber() -> Html {
         html! { if has_likelihood { <Lazy<ScrubberCurve> {origin} {step_width} /> } }
     });
     html! {
-        <StepSlider step={frame.step} head={frame.head} time={frame.now.to_string()} {marks} {labels} {name} {describe} {backdrop}
+        <StepSlider step={frame.step} head={frame.head} time={frame.now.to_string()} {marks} {name} {describe} {backdrop}
             on_seek={scene.dispatcher.reform(RunAction::Seek)} />
     }
 }

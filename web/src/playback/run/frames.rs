@@ -142,7 +142,7 @@ impl Run {
         let marks_version = (frame.head, session.marks().len());
         if std::mem::replace(&mut self.marks_version, marks_version) != marks_version {
             let pitch = (frame.head / MARK_INTERVALS).max(1) as f64;
-            let shown = thinned(session.marks(), &session.mark_labels(), |mark| mark.step as f64, pitch);
+            let shown = thinned(session.marks(), |mark| mark.step as f64, pitch);
             self.marks = Rc::new(shown.into_iter().map(|(_, mark)| mark).collect());
         }
         std::mem::replace(&mut self.frame, frame)

@@ -274,7 +274,7 @@ mod tests {
     use super::*;
 
     fn mark(at: u64, node: u16, kind: MarkKind) -> Mark {
-        Mark { step: at, at: Time(at), node: Some(NodeId(node)), kind, number: at }
+        Mark { step: at, at: Time(at), node: Some(NodeId(node)), kind, number: at, label: None }
     }
 
     fn asked(at: u64, reads: bool, ended: Option<(u64, bool)>) -> Asked {

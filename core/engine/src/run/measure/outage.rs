@@ -138,7 +138,7 @@ mod tests {
     use Event::{Mark as Seen, User};
 
     fn mark(step: u64, kind: MarkKind, node: Option<NodeId>) -> Mark {
-        Mark { step, at: Time(step), node, kind, number: 0 }
+        Mark { step, at: Time(step), node, kind, number: 0, label: None }
     }
 
     /// Returns the takeover time and the recovery time of five servers, in microseconds.

@@ -120,7 +120,14 @@ mod tests {
     /// Returns the availability in thousandths and the longest wait in milliseconds, in a run with two clients.
     fn measured(operations: &[Asked], now_ms: u64, crash_ms: Option<u64>) -> [Option<u64>; 2] {
         let (params, roster) = (Params::defaults(&[]), [Member::client("c1"), Member::client("c2")]);
-        let fault = |ms| Mark { step: 1, at: Time(ms * MS), node: None, kind: MarkKind::Fault, number: 0 };
+        let fault = |ms| Mark {
+            step: 1,
+            at: Time(ms * MS),
+            node: None,
+            kind: MarkKind::Fault,
+            number: 0,
+            label: None,
+        };
         let run = Evidence {
             now: Time(now_ms * MS),
             operations,

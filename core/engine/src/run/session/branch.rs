@@ -115,7 +115,7 @@ impl Branch {
             commands: self.commands.iter().filter(|(at, _)| *at < step).cloned().collect(),
             head: step,
             head_time: world.now(),
-            marks: self.marks.iter().filter(|mark| mark.step <= step).copied().collect(),
+            marks: self.marks.iter().filter(|mark| mark.step <= step).cloned().collect(),
             mark_every: self.mark_every,
             milestones: self.milestones.iter().filter(|passed| passed.step <= step).copied().collect(),
             levels: self.so_far(world, &[]).levels.to_vec(),

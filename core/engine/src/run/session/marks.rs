@@ -2,44 +2,19 @@
 //! A dropped mark is found by replaying its interval.
 
 use super::Session;
-use crate::base::fingerprint::Fingerprint;
 use crate::run::any_world::AnyWorld;
-use crate::run::mark_label::{MarkLabel, MarkLabels, takes_label};
-use crate::view::{Mark, MarkKind, MarkSet, Weight};
-
-/// The number, the shape and the name of each label that a program has given to a mark of a run, ordered by number.
-#[derive(Default)]
-pub(super) struct Labels(Vec<(u64, MarkKind, String)>);
-
-impl Labels {
-    /// Adds the label of `mark`, which is a mark of the last step of `world`.
-    pub(super) fn note(&mut self, mark: &Mark, world: &dyn AnyWorld) {
-        if let Some((shape, name)) = label_here(world, mark.kind)
-            && let Err(index) = self.0.binary_search_by_key(&mark.number, |(number, ..)| *number)
-        {
-            self.0.insert(index, (mark.number, *shape, name.clone()));
-        }
-    }
-}
+use crate::view::{Mark, MarkKind, MarkLabel, MarkSet, Weight};
 
 impl Session {
-    /// Returns the labels that a program has given to the run's marks.
-    #[doc(hidden)]
-    pub fn mark_labels(&self) -> MarkLabels {
-        let labels = self.labels.0.iter().map(|(number, shape, name)| {
-            (*number, MarkLabel { shape: *shape, name: self.world.interned(name) })
-        });
-        MarkLabels(labels.collect())
-    }
-
     /// Returns the first mark in `kinds` after `step`.
     pub(crate) fn mark_after(&self, kinds: MarkSet, step: u64) -> Option<Mark> {
         let marks = &self.current_branch().marks;
         let after = marks.partition_point(|mark| mark.step <= step);
-        let known = marks[after..].iter().find(|mark| kinds.has(mark.kind)).copied();
+        let known = marks[after..].iter().find(|mark| kinds.has(mark.kind)).cloned();
         // A dropped mark follows a kept one in the same interval. It can precede `known` only if that kept mark is not after
         // `step`, so only the interval of `step` needs a replay.
-        let end = self.interval_end(kinds, step).min(known.map_or(self.head(), |mark| mark.step - 1));
+        let end =
+            self.interval_end(kinds, step).min(known.as_ref().map_or(self.head(), |mark| mark.step - 1));
         self.marks_between(kinds, step, end).next().or(known)
     }
 
@@ -47,7 +22,7 @@ impl Session {
     pub(super) fn mark_before(&self, kinds: MarkSet, step: u64) -> Option<Mark> {
         let marks = &self.current_branch().marks;
         let before = marks.partition_point(|mark| mark.step < step);
-        let known = marks[..before].iter().rev().find(|mark| kinds.has(mark.kind)).copied()?;
+        let known = marks[..before].iter().rev().find(|mark| kinds.has(mark.kind)).cloned()?;
         let end = self.interval_end(kinds, known.step).min(step - 1);
         self.marks_between(kinds, known.step, end).last().or(Some(known))
     }
@@ -93,14 +68,19 @@ pub(super) fn marks_here(world: &dyn AnyWorld) -> impl Iterator<Item = Mark> {
     let log = world.log();
     let is_turn = log.marks.is_empty() && log.whys.iter().any(|why| why.rule.weight == Weight::TurningPoint);
     let all = log.marks.iter().copied().chain(is_turn.then(|| (MarkKind::Turn, world.actor(), 0)));
-    all.map(move |(kind, node, number)| {
-        let number = label_here(world, kind).map_or(number, Fingerprint::of);
-        Mark { step: world.step(), at: world.now(), node, kind, number }
+    all.map(move |(kind, node, number)| Mark {
+        step: world.step(),
+        at: world.now(),
+        node,
+        kind,
+        number,
+        label: label_here(world, kind),
     })
 }
 
-/// Returns the most notable label that a program has given to the last step, if a mark of this kind takes a label.
-fn label_here(world: &dyn AnyWorld, kind: MarkKind) -> Option<&(MarkKind, String)> {
-    let texts = world.log().texts.iter().filter(|_| takes_label(kind));
-    texts.filter_map(|text| text.citation.as_ref()?.mark.as_ref()).min()
+/// Returns the most notable label that a program has given to the last step. Only key events and operations take a label.
+fn label_here(world: &dyn AnyWorld, kind: MarkKind) -> Option<MarkLabel> {
+    let texts = world.log().texts.iter().filter(|_| matches!(kind, MarkKind::Turn | MarkKind::Operation));
+    let (shape, name) = texts.filter_map(|text| text.citation.as_ref()?.mark.as_ref()).min()?;
+    Some(MarkLabel { shape: *shape, name: name.as_str().into() })
 }

@@ -73,8 +73,6 @@ pub struct Session {
     opening_length: u64,
     near: Near,
     store: Store,
-    /// The labels of the marks of all branches.
-    labels: marks::Labels,
     /// The number of steps replayed.
     replayed: Cell<u64>,
     /// The steps that the figures were last drawn from.
@@ -116,7 +114,6 @@ impl Session {
             opening_length: recipe.length,
             near: Near::default(),
             store: Store::default(),
-            labels: marks::Labels::default(),
             replayed: Cell::default(),
             recording: None,
             excerpts: [None, None],
@@ -207,10 +204,6 @@ impl Session {
         branch.head_time = self.world.now();
         for mark in marks::marks_here(&*self.world) {
             branch.note_mark(mark);
-            // A long run drops most marks, and must not keep their labels either.
-            if branch.marks.last() == Some(&mark) {
-                self.labels.note(&mark, &*self.world);
-            }
         }
         record::note_milestones(&mut branch.milestones, &*self.world, MARKS_MAX);
         branch.note_level(&*self.world);
@@ -343,7 +336,14 @@ fn check_properties(branch: &mut Branch, world: &dyn AnyWorld, command: Option<&
     }
     for _ in 0..newly_broken {
         let (step, at) = (world.step(), world.now());
-        branch.note_mark(Mark { step, at, node: world.actor(), kind: MarkKind::Violation, number: 0 });
+        branch.note_mark(Mark {
+            step,
+            at,
+            node: world.actor(),
+            kind: MarkKind::Violation,
+            number: 0,
+            label: None,
+        });
     }
 }
 

@@ -52,7 +52,7 @@ impl Session {
     fn replayed_record(&self) -> Record<'_> {
         let (mut all_marks, mut milestones, mut operations) = (Vec::new(), Vec::new(), Vec::new());
         // A replay checks no properties. Their marks are too rare to be thinned, so the branch has them all.
-        let stored = self.current_branch().marks.iter().copied();
+        let stored = self.current_branch().marks.iter().cloned();
         let mut violations = stored.filter(|mark| mark.kind == MarkKind::Violation).peekable();
         let mut world = self.before(0).snapshot();
         world.set_recording(true);

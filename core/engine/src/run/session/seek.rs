@@ -118,7 +118,7 @@ impl Session {
             let is_new = |mark: &&Mark| mark.step == self.world.step() && kinds.has(mark.kind);
             // A property violation is the last mark of its step, and is never thinned.
             let last = self.current_branch().marks.last().filter(is_new);
-            if let Some(mark) = mark_here(&*self.world, kinds).or(last.copied()) {
+            if let Some(mark) = mark_here(&*self.world, kinds).or_else(|| last.cloned()) {
                 return Some(mark);
             }
         }

@@ -60,7 +60,6 @@ fn fill() -> Session {
     }
     session.steps(1..FILLER_STEPS + 1);
     session.diagram_excerpt(0, u64::MAX);
-    session.mark_labels();
     session
 }
 
@@ -69,8 +68,8 @@ fn shown(run: &str, node: &str) -> String {
     let mut session = play_system(run);
     let frame = session.frame(&Lens::default());
     let pictures = (session.illustrate(&frame), session.diagram_excerpt(0, u64::MAX));
-    let (steps, labels) = (session.steps(1..frame.step + 1), session.mark_labels());
-    format!("{:?}", (inspector_text(&mut session, node), frame, pictures, steps, labels))
+    let (steps, marks) = (session.steps(1..frame.step + 1), session.marks().to_vec());
+    format!("{:?}", (inspector_text(&mut session, node), frame, pictures, steps, marks))
 }
 
 /// Does a job, and returns its result as one line.
@@ -125,8 +124,8 @@ fn a_program_keeps_its_citations_marks_labels_and_phases_however_many_it_has() {
     let whys = session.steps(FILLER_STEPS..FILLER_STEPS + 1).remove(0).whys;
     assert_eq!((whys[0].section, whys[0].weight), ("source 60.0", Weight::Background));
     assert_eq!((whys[19].section, whys[19].weight), ("source 60", Weight::TurningPoint));
-    let label = session.mark_labels().of(session.marks().last().unwrap()).unwrap();
-    assert_eq!((label.shape, label.name), (MarkKind::Decided, "mark 60"));
+    let label = session.marks().last().unwrap().label.clone().unwrap();
+    assert_eq!((label.shape, &*label.name), (MarkKind::Decided, "mark 60"));
     assert_eq!(inspector_text(&mut session, "n1").lines().last(), Some("label 60.2.63: 1"));
     let bands = session.diagram_excerpt(0, u64::MAX).phases;
     assert!(bands.iter().any(|band| band.phase == "phase 59.31"));

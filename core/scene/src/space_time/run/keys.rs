@@ -1,7 +1,7 @@
 //! Chooses the signs of marks, and the words of the legend.
 
 use crate::space_time::Sign;
-use playground_engine::internal::MarkLabel;
+use playground_engine::view::MarkLabel;
 use std::collections::BTreeSet;
 
 /// Maximum number of alternatives in one legend entry.
@@ -10,9 +10,9 @@ const ALTERNATIVES_MAX: usize = 3;
 const PREPOSITIONS: [&str; 9] = ["as", "at", "by", "for", "from", "in", "of", "to", "with"];
 
 /// Returns the sign of `label`. Of the sorted `labels` that share a shape, only the first keeps the shape.
-pub(super) fn mark_sign(labels: &[MarkLabel], label: MarkLabel, tooltip: String) -> Sign {
+pub(super) fn mark_sign(labels: &[MarkLabel], label: &MarkLabel, tooltip: String) -> Sign {
     let mut repeats = labels.windows(2).filter(|pair| pair[0].shape == pair[1].shape);
-    match repeats.position(|pair| pair[1] == label) {
+    match repeats.position(|pair| pair[1] == *label) {
         Some(rank) => Sign::Spare(label.shape, rank, tooltip),
         None => Sign::Mark(label.shape, tooltip),
     }
@@ -85,10 +85,12 @@ mod tests {
     fn marks_with_different_names_never_look_alike() {
         let labels: Vec<_> = [MarkKind::Decided, MarkKind::Turn]
             .into_iter()
-            .flat_map(|shape| "a b c d e f g h i".split(' ').map(move |name| MarkLabel { shape, name }))
+            .flat_map(|shape| {
+                "a b c d e f g h i".split(' ').map(move |name| MarkLabel { shape, name: name.into() })
+            })
             .collect();
         let looks = labels.iter().map(|label| {
-            format!("{:?}", Event::new(Point::default(), mark_sign(&labels, *label, String::new())).shape())
+            format!("{:?}", Event::new(Point::default(), mark_sign(&labels, label, String::new())).shape())
         });
         assert_eq!(looks.collect::<BTreeSet<_>>().len(), 18);
     }

@@ -20,9 +20,8 @@ use crate::geometry::{Point, Rect};
 use crate::{Color, Font, Story};
 use order::end_step;
 use playground_engine::id::NodeId;
-use playground_engine::internal::MarkLabel;
 use playground_engine::protocol::Meta;
-use playground_engine::view::{ExcerptMessage, MessageLook, PhaseInterval, Status, StrokeEnd};
+use playground_engine::view::{ExcerptMessage, MarkLabel, MessageLook, PhaseInterval, Status, StrokeEnd};
 use std::collections::BTreeSet;
 
 /// The height of a line of phases.
@@ -206,8 +205,8 @@ impl<'a> Run<'a> {
             .filter(|event| has_mark(event.step))
             .filter_map(|event| self.ordered.label(self.meta, event));
         for label in marks.collect::<BTreeSet<_>>() {
-            let sign = keys::mark_sign(&self.marks, label, label.name.into());
-            legend.add(Some(Event::new(Point::default(), sign).shape()), None, label.name);
+            let sign = keys::mark_sign(&self.marks, &label, label.name.to_string());
+            legend.add(Some(Event::new(Point::default(), sign).shape()), None, &label.name);
         }
         legend
     }
@@ -281,7 +280,7 @@ impl<'a> Grid<'a> {
     fn diagram(&self, clearance: f64) -> Diagram {
         let events = self.events().map(|event| {
             let mark = |label: MarkLabel| {
-                keys::mark_sign(&self.run.marks, label, format!("Step {}: {}", event.step, label.name))
+                keys::mark_sign(&self.run.marks, &label, format!("Step {}: {}", event.step, label.name))
             };
             let at = Point::new(self.x(event.step), self.y(NodeId::at(event.row)));
             Event {

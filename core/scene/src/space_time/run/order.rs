@@ -1,11 +1,10 @@
 //! The events of an excerpt in columns, and their logical clocks.
 
 use crate::Font;
-use playground_engine::internal::{MarkLabel, MarkLabels};
 use playground_engine::protocol::Meta;
 use playground_engine::time::{MS, Time};
 use playground_engine::trace::MarkKind;
-use playground_engine::view::{ExcerptMessage, Mark, RunExcerpt, StepKind, StrokeEnd};
+use playground_engine::view::{ExcerptMessage, Mark, MarkLabel, RunExcerpt, StepKind, StrokeEnd};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The steps of one column are at most this far apart, in microseconds, so that its time label is about right for all.
@@ -84,8 +83,8 @@ impl Ordered {
 
     /// Draws the events with the shapes and names that a program has given to `marks`.
     #[must_use]
-    pub fn labelled(self, marks: &[Mark], labels: &MarkLabels) -> Self {
-        let labels = marks.iter().filter_map(|mark| Some((mark.step, labels.of(mark)?)));
+    pub fn labelled(self, marks: &[Mark]) -> Self {
+        let labels = marks.iter().filter_map(|mark| Some((mark.step, mark.label.clone()?)));
         Self { labels: labels.collect(), ..self }
     }
 
@@ -93,8 +92,8 @@ impl Ordered {
     pub(super) fn label(&self, meta: &Meta, event: &Event) -> Option<MarkLabel> {
         let kind = event.mark?;
         Some(match self.labels.binary_search_by_key(&event.step, |(step, _)| *step) {
-            Ok(index) if matches!(kind, MarkKind::Turn | MarkKind::Operation) => self.labels[index].1,
-            _ => MarkLabel::of_kind(meta, kind),
+            Ok(index) if matches!(kind, MarkKind::Turn | MarkKind::Operation) => self.labels[index].1.clone(),
+            _ => MarkLabel { shape: kind, name: meta.mark_words(kind)[0].into() },
         })
     }
 

@@ -9,7 +9,6 @@ use crate::space_time::legend::sample;
 use crate::space_time::{Diagram, End, Label, Message, Sign, Span, SpanKind};
 use crate::{Anchor, Color, Font, Picture, Shape, Story, flow};
 use playground_engine::id::{MessageId, NodeId};
-use playground_engine::internal::MarkLabels;
 use playground_engine::protocol::Meta;
 use playground_engine::view::{Mark, MarkKind, RunExcerpt};
 use std::collections::{BTreeMap, BTreeSet};
@@ -53,8 +52,6 @@ pub struct Annotations {
     pub story: Story,
     /// The run's marks.
     pub marks: Vec<Mark>,
-    /// The shapes and names that a program has given to `marks`.
-    pub mark_labels: MarkLabels,
 }
 
 /// A sentence about a step.
@@ -74,7 +71,7 @@ pub struct Note {
 pub fn still(still: &Still<'_>, up_to: u64) -> Picture {
     let Still { meta, excerpt, lanes, annotations, .. } = *still;
     let ordered = Ordered::by_step(excerpt.clone(), lanes.last().map_or(0, |(node, _)| node.index() + 1))
-        .labelled(&annotations.marks, &annotations.mark_labels);
+        .labelled(&annotations.marks);
     let story = &annotations.story;
     let lanes = Vec::from_iter(lanes.iter().map(|(node, name)| titled_lane(story, *node, name, still.width)));
     let run = Run::new(meta, story, &ordered, &lanes, 3);

@@ -39,7 +39,7 @@ pub(super) fn Drawing(&DrawingProps { size, stamps, is_to_scale }: &DrawingProps
     let ordered = use_memo(source, |&(_, _, since, until, stamps)| {
         let excerpt = run.session.borrow_mut().diagram_excerpt(since, until);
         let session = run.session.borrow();
-        Ordered::new(excerpt, run.frame.nodes.len(), stamps).labelled(session.marks(), &session.mark_labels())
+        Ordered::new(excerpt, run.frame.nodes.len(), stamps).labelled(session.marks())
     });
     let columns = Columns::around(&ordered, step, size.0);
     let painted =

@@ -6,7 +6,6 @@ use crate::components::mark_shape::mark_shape;
 use crate::playback::marks::thinned;
 use crate::ui::hooks::use_element_size;
 use playground_analysis::search::{Curve, Jump, Point};
-use playground_engine::internal::MarkLabels;
 use playground_engine::measure::Unit;
 use playground_engine::trace::{Mark, MarkKind};
 use playground_scene::geometry::{Point as Position, clamp_or_low};
@@ -205,15 +204,12 @@ fn step_axis(scale: Scale, last_step: u64) -> Html {
 fn axis_marks(marks: &[Mark], scale: Scale, last_step: u64) -> Html {
     let name = |mark: &Mark| MARKS.iter().find(|(kind, _)| *kind == mark.kind).map(|(_, name)| *name);
     let marks: Vec<Mark> =
-        marks.iter().filter(|mark| mark.step <= last_step && name(mark).is_some()).copied().collect();
+        marks.iter().filter(|mark| mark.step <= last_step && name(mark).is_some()).cloned().collect();
     let shape = |(x, mark): (f64, Mark)| {
         let tooltip = format!("{}: step {}, {}", name(&mark).unwrap_or_default(), mark.step, mark.at);
         mark_shape(mark.kind, Position::new(x, scale.origin.y + 15.0), tooltip)
     };
-    thinned(&marks, &MarkLabels::default(), |mark| scale.at(mark.step, 0.0).x, MARK_WIDTH)
-        .into_iter()
-        .map(shape)
-        .collect()
+    thinned(&marks, |mark| scale.at(mark.step, 0.0).x, MARK_WIDTH).into_iter().map(shape).collect()
 }
 
 /// Renders a column behind the jump, which hangs from its label.
