@@ -4,7 +4,7 @@ use crate::trace::{Event, Trace};
 use crate::{Error, Format, Options, Size, Steps, Subject, words};
 use playground_course::stops;
 use playground_engine::session::Session;
-use playground_engine::view::figure::FigureBody;
+use playground_engine::view::figure::{Figure, FigureBody};
 use playground_engine::view::{Frame, Lens, Panel};
 use playground_scene::figures::{self, Canvas};
 use playground_scene::geometry::Point;
@@ -60,8 +60,9 @@ impl Sheets {
             (options.subject == Subject::SpaceTime).then(|| Trace::read(&mut session, steps)).transpose()?;
         let annotations = trace.as_ref().map(|trace| {
             session.seek(trace.excerpt.last_step());
-            let frame = session.frame(&Lens::BARE);
-            let story = Story::of(&session.illustrate(&frame).1);
+            let mut frame = session.frame(&Lens::BARE);
+            session.illustrate(&mut frame);
+            let story = Story::of(&frame);
             Annotations {
                 story,
                 marks: session.marks().to_vec(),
@@ -73,10 +74,14 @@ impl Sheets {
 
     pub(crate) fn at(&mut self, step: u64) -> Sheet {
         self.session.seek(step);
-        let frame = self.session.frame(&Lens { panels: false, ..Lens::default() });
+        let mut frame = self.session.frame(&Lens { panels: false, ..Lens::default() });
+        let own = if self.options.subject == Subject::Figure { self.session.figures() } else { vec![] };
+        let has_topology = self.diagram.is_none() && own.is_empty();
+        let is_described = self.options.format == Format::Html;
+        let all_figures =
+            if has_topology || is_described { self.session.illustrate(&mut frame) } else { vec![] };
         let (meta, width) = (self.session.meta(), self.width());
         let canvas = Canvas { width, height: HEIGHT_MIN.max(width / 2.0), meta, frame: &frame };
-        let own = if self.options.subject == Subject::Figure { self.session.figures() } else { vec![] };
         let mut words = self.options.caption.clone().unwrap_or_else(|| self.sentence(&frame));
         let footer = self.footer(&frame, &words);
 
@@ -87,11 +92,10 @@ impl Sheets {
                 step,
             ));
         } else if self.options.subject == Subject::Embed {
-            let (figures, annotations) = self.session.illustrate(&frame);
             let marked = topology::concerned_nodes(&self.session.findings(), &frame);
-            rows.push(compact::still(&figures, &annotations, &marked, &canvas));
+            rows.push(compact::still(&all_figures, &marked, &canvas));
         } else if own.is_empty() {
-            let charts = if self.session.figures().is_empty() { self.charts() } else { vec![] };
+            let charts = if all_figures.is_empty() { self.charts() } else { vec![] };
             rows.push(self.topology(&canvas));
             rows.extend(charts);
         }
@@ -104,17 +108,17 @@ impl Sheets {
             words.extend([" ", &figure.conclusion]);
         }
         let description =
-            if self.options.format == Format::Html { self.describe(&frame, &words) } else { String::new() };
+            if is_described { self.describe(&frame, &all_figures, &words) } else { String::new() };
         Sheet { rows, footer, words, description }
     }
 
     /// Returns the title, the nodes, the main figure's captions and the sentence as one text.
-    fn describe(&mut self, frame: &Frame, sentence: &str) -> String {
-        let (meta, (figures, annotations)) = (self.session.meta(), self.session.illustrate(frame));
+    fn describe(&self, frame: &Frame, figures: &[Figure], sentence: &str) -> String {
+        let meta = self.session.meta();
         let nodes = frame.nodes.iter().take(DESCRIBED_NODES_MAX);
         let mut parts = vec![self.title.clone(), topology::describe(meta, frame)];
-        parts.extend(nodes.map(|node| topology::describe_node(meta, node, &annotations)));
-        let figure = figures.get(compact::main_figure(&figures));
+        parts.extend(nodes.map(|node| topology::describe_node(meta, node, &frame.annotations)));
+        let figure = figures.get(compact::main_figure(figures));
         parts.extend(figure.into_iter().flat_map(|figure| [figure.title.clone(), figure.conclusion.clone()]));
         parts.push(sentence.into());
         let sentences = parts.iter().filter(|part| !part.is_empty()).map(|part| part.trim_end_matches('.'));
@@ -132,17 +136,11 @@ impl Sheets {
         charts.collect()
     }
 
-    fn topology(&mut self, &Canvas { width, height, meta, frame }: &Canvas<'_>) -> Picture {
+    fn topology(&self, &Canvas { width, height, meta, frame }: &Canvas<'_>) -> Picture {
         let marked = &topology::concerned_nodes(&self.session.findings(), frame);
-        let (_, annotations) = self.session.illustrate(frame);
         let placement = if self.options.is_in_line { Placement::Line } else { Placement::Ring };
         let now_us = frame.now.us() as f64;
-        topology::still(
-            meta,
-            frame,
-            &annotations,
-            &topology::Still { width, height, placement, now_us, marked },
-        )
+        topology::still(meta, frame, &topology::Still { width, height, placement, now_us, marked })
     }
 
     /// Returns what happens in the current step; nothing for a diagram of a whole range.

@@ -4,7 +4,7 @@ use crate::Color;
 use crate::topology::symbols::kind_color;
 use playground_engine::id::NodeId;
 use playground_engine::protocol::Meta;
-use playground_engine::view::{Annotations, MessageLook};
+use playground_engine::view::{Frame, MessageLook};
 
 /// What the cards of one step mean for the names of nodes and the colours of messages.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -17,10 +17,10 @@ pub struct Story {
 
 impl Story {
     /// Reads the cards of a step.
-    pub fn of(annotations: &Annotations) -> Self {
+    pub fn of(frame: &Frame) -> Self {
         Self {
-            names: annotations.cards.iter().map(|card| card.nickname.clone()).collect(),
-            has_value_colors: annotations.cards.iter().any(|card| card.tone.is_some()),
+            names: frame.cards().map(|card| card.nickname.clone()).collect(),
+            has_value_colors: frame.cards().any(|card| card.tone.is_some()),
         }
     }
 

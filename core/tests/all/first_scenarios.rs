@@ -20,8 +20,9 @@ fn a_client_of_pbft_counts_its_replies_one_at_a_time() {
     let mut counters = Vec::new();
     for step in 1..=session.length() {
         session.seek(step);
-        let frame = session.frame(&Lens::BARE);
-        let client = session.illustrate(&frame).1.cards.remove(4);
+        let mut frame = session.frame(&Lens::BARE);
+        session.illustrate(&mut frame);
+        let client = frame.nodes[4].card();
         counters.push(client.counters.iter().map(ToString::to_string).collect::<String>());
     }
     counters.dedup();

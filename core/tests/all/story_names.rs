@@ -18,7 +18,7 @@ const STATIC_TEXTS: [(&str, &str); 3] =
 /// Returns everything that the page shows at the current step, in `Debug` format.
 fn views(session: &mut Session) -> String {
     let mut frame = session.frame(&Lens::default());
-    let pictures = session.illustrate(&frame);
+    let pictures = session.illustrate(&mut frame);
     session.inspect(&mut frame.nodes[0]);
     let message = frame.flights.first().and_then(|flight| session.message(flight.id));
     let since = frame.step.saturating_sub(10);
@@ -231,8 +231,9 @@ fn a_quoted_label_of_the_story_is_replaced_in_pictures_links_and_texts() {
     let text = "protocol two-phase-commit\nname r1 North, \"hotel\" savings\n";
     let recipe = Recipe::from_link(&recipe_of(text).to_link()).unwrap();
     let mut session = open(&recipe).unwrap();
-    let frame = session.frame(&Lens::BARE);
-    let roles = Vec::from_iter(session.illustrate(&frame).1.cards.into_iter().map(|card| card.role));
+    let mut frame = session.frame(&Lens::BARE);
+    session.illustrate(&mut frame);
+    let roles = Vec::from_iter(frame.cards().map(|card| card.role.as_str()));
     assert_eq!(roles[1..4], ["flight", "savings", "car"]);
     assert_eq!(write(find("two-phase-commit").unwrap(), &recipe, 0).unwrap(), text);
 

@@ -274,11 +274,11 @@ fn a_tour_shows_notation_only_after_its_text_has_named_it() {
             };
             commands.into_iter().for_each(|command| session.command(command).unwrap());
             is_named |= progress.step().unwrap().text.contains(term);
-            let frame = session.frame(&Lens::default());
-            let (mut figures, mut annotations) = session.illustrate(&frame);
-            progress.simplify(&mut figures, &mut annotations);
-            let mut texts = annotations.message_labels;
-            texts.extend(annotations.cards.into_iter().filter_map(|card| Some(card.epoch?.text)));
+            let mut frame = session.frame(&Lens::default());
+            let mut figures = session.illustrate(&mut frame);
+            progress.simplify(&mut figures, &mut frame);
+            let mut texts = Vec::from_iter(frame.flights.iter().filter_map(|flight| flight.label.clone()));
+            texts.extend(frame.cards().filter_map(|card| Some(card.epoch.clone()?.text)));
             texts.extend(figures.iter().flat_map(|figure| figure.describe()));
             texts.extend(figures.into_iter().flat_map(|figure| [figure.title, figure.conclusion]));
             was_shown |= texts.iter().any(|text| text.contains(word));
@@ -292,6 +292,7 @@ fn a_tour_shows_notation_only_after_its_text_has_named_it() {
 fn rafts_tour_ends_with_all_servers_agreeing() {
     let (entry, tour) = tours().find(|(entry, _)| entry.meta.slug == "raft").unwrap();
     let mut session = tell(entry, tour, tour.seed, &mut |_| ()).1;
-    let cards = session.illustrate(&session.frame(&Lens::default())).1.cards;
-    assert_eq!(Vec::from_iter(cards[..5].iter().map(|card| card.value.as_str())), ["x=cat"; 5]);
+    let mut frame = session.frame(&Lens::default());
+    session.illustrate(&mut frame);
+    assert_eq!(Vec::from_iter(frame.cards().take(5).map(|card| card.value.as_str())), ["x=cat"; 5]);
 }

@@ -86,7 +86,7 @@ fn node_commands(scene: &Scene, node: &NodeFrame) -> Vec<OfferedCommand> {
     };
     // If the node serves requests, its own operations are seldom wanted, and outside a task have only their forms.
     if is_task || (is_up && offers.is_empty()) {
-        let story = story_operation(operations(scene), &scene.annotations.cards).filter(|_| !is_task);
+        let story = story_operation(operations(scene), &scene.frame).filter(|_| !is_task);
         for (operation, spec) in (0..).zip(operations(scene)).filter(|(_, spec)| spec.on == node.kind) {
             if story.is_some_and(|story| story != operation) {
                 continue;
@@ -156,7 +156,7 @@ pub fn statement_operations(scene: &Scene) -> Option<[u8; 4]> {
             |(_, command)| matches!(command, Command::Operate { operation, .. } if operations.contains(operation)),
         )
     };
-    let has_story = story_operation(all, &scene.annotations.cards).is_some() && !has_statements();
+    let has_story = story_operation(all, &scene.frame).is_some() && !has_statements();
     (is_performer && !has_story && matches!(scene.permissions, Permissions::All)).then_some(operations)
 }
 

@@ -11,7 +11,7 @@ use crate::ui::focus::STAGE_ID;
 use crate::ui::hooks::use_element_size;
 use crate::ui::{dom, paint};
 use playground_course::slides::{Slide, SlidePicture};
-use playground_scene::slide::{Layout, Room, Survey, figures_or_charts, without_step, zoom_for_screen};
+use playground_scene::slide::{Layout, Room, Survey, figures_or_charts, zoom_for_screen};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -32,9 +32,7 @@ pub fn LiveSlidePicture(props: &LiveSlidePictureProps) -> Html {
     let LiveSlidePictureProps { slide, is_what_if, is_swapped } = props;
     let run = use_run();
     let mut scene = use_scene();
-    if !slide.tells_step && !*is_what_if && !scene.playing {
-        scene.annotations = Rc::new(without_step(&scene.annotations));
-    }
+    scene.tells_step = slide.tells_step || *is_what_if || scene.playing;
     let placement = use_settings().placement;
     let root = use_node_ref();
     let size = use_element_size(&root);

@@ -5,7 +5,7 @@ use crate::playback::lesson::Permissions;
 use crate::playback::{Painter, SharedSession};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::Meta;
-use playground_engine::view::{Annotations, Frame};
+use playground_engine::view::{Frame, TopologyPlace};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -14,8 +14,10 @@ use yew::prelude::*;
 pub struct Scene {
     /// The frame on the screen.
     pub frame: Rc<Frame>,
-    /// Extra display data for `frame`: the labels in the topology, and the protocol phases shown in the phase bar.
-    pub annotations: Rc<Annotations>,
+    /// The place that the page gives the topology. It may differ from the place that `frame` asks for.
+    pub topology_place: TopologyPlace,
+    /// Whether the topology highlights the message or cause of the last step.
+    pub tells_step: bool,
     /// The frame that the step summary describes. During playback, this is the latest frame chosen for narration.
     pub narrated_frame: Rc<Frame>,
     /// The protocol's description.
@@ -79,7 +81,8 @@ pub fn use_scene() -> Scene {
     let tour = run.tour.as_ref();
     Scene {
         frame: run.frame.clone(),
-        annotations: run.annotations.clone(),
+        topology_place: run.frame.annotations.topology_place,
+        tells_step: true,
         narrated_frame: run.narrated_frame.clone(),
         meta: run.entry.meta,
         session: run.session.clone(),

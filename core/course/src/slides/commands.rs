@@ -63,7 +63,9 @@ pub(super) fn describe_series(session: &mut Session, steps: &[u64]) -> Vec<Strin
             _ if view.kind != StepKind::Fault && !view.whys.is_empty() => stops::sentence(view).plain(),
             _ => {
                 // This title names a message as its arrow does. What follows a colon explains the kind of fault.
-                let title = session.illustrate(&frame).1.step_title.unwrap_or_else(|| view.title.clone());
+                let mut annotated = frame.clone();
+                session.illustrate(&mut annotated);
+                let title = annotated.annotations.step_title.unwrap_or_else(|| view.title.clone());
                 title.plain().split(": ").next().unwrap_or_default().into()
             }
         });

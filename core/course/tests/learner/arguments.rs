@@ -99,9 +99,10 @@ fn the_operation_of_a_story_replaces_the_statements_while_the_cards_tell_that_st
         let run = crate::checked(&markdown).lesson.unwrap().pages.remove(0).run;
         let mut session = all_systems::open(&run).unwrap();
         session.seek(run.length);
-        let frame = session.frame(&Lens::BARE);
+        let mut frame = session.frame(&Lens::BARE);
         let operations = session.meta().operations;
-        let operation = story_operation(operations, &session.illustrate(&frame).1.cards);
+        session.illustrate(&mut frame);
+        let operation = story_operation(operations, &frame);
         let verb = operation.and_then(|index| operations[usize::from(index)].verb);
         assert_eq!(verb, expected, "{lines}");
     }

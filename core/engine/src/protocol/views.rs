@@ -5,7 +5,7 @@ use crate::base::quantity::Milli;
 use crate::run::measure::Disturbances;
 use crate::view::figure::Figure;
 use crate::view::{
-    Annotations, ExampleDetails, ExampleSource, Fact, MessageLook, NodeView, Panel, PhaseTrack, StepSubject,
+    ExampleDetails, ExampleSource, Fact, Frame, MessageLook, NodeView, Panel, PhaseTrack, StepSubject,
 };
 
 /// The figures, labels, phases and charts of a protocol. Set those that the protocol has: `Views { figures: figure::draw, ..Views::DEFAULT }`.
@@ -21,9 +21,9 @@ pub struct Views<P: Protocol> {
     /// Returns the request, round or operation that the current step's main rule ([`Past::reason`]) concerns. Figures and annotations
     /// receive it as [`Past::subject`], and must either show it or state which other one they show.
     pub subject: fn(&P, &Past<'_, P>) -> StepSubject,
-    /// Customises the labels in the cluster diagram and in the display of protocol phases. `annotations` initially holds the defaults from
-    /// [`Annotations::of`]. Not called for a cluster of more than [`Annotations::NODES_MAX`] nodes.
-    pub annotate: fn(&P, &Past<'_, P>, &mut Annotations),
+    /// Customises the cards of the frame's nodes, the labels of its messages, and [`Frame::annotations`]. They initially hold the
+    /// defaults. Not called for a cluster of more than [`crate::view::Annotations::NODES_MAX`] nodes.
+    pub annotate: fn(&P, &Past<'_, P>, &mut Frame),
     /// Declares the nodes and the subject of a finding, which figures later get from [`Past::example`]. Called in the step in which a
     /// property first fails or an anomaly begins. By default, the nodes are the nodes that the finding's text names.
     pub example: fn(&P, &Observation<'_, P>, ExampleSource) -> Option<ExampleDetails>,

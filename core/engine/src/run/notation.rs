@@ -1,6 +1,6 @@
 //! The parts of a picture that a tour hides until its text has named them.
 
-use crate::view::Annotations;
+use crate::view::Frame;
 use crate::view::figure::sets::SizeRule;
 use crate::view::figure::{Figure, FigureBody};
 
@@ -30,15 +30,15 @@ pub enum Notation {
 
 impl Notation {
     /// Removes the notation, whose name is `term`, from the pictures of one step.
-    pub(super) fn hide(self, term: &str, figures: &mut Vec<Figure>, annotations: &mut Annotations) {
+    pub(super) fn hide(self, term: &str, figures: &mut Vec<Figure>, frame: &mut Frame) {
         match self {
             Self::Figures => figures.clear(),
-            Self::Epochs => annotations.cards.iter_mut().for_each(|card| card.epoch = None),
+            Self::Epochs => frame.cards_mut().for_each(|card| card.epoch = None),
             Self::MessageLabels => {
-                let labels = annotations.message_labels.iter_mut();
+                let labels = frame.flights.iter_mut().flat_map(|flight| &mut flight.label);
                 labels.filter(|label| label.contains(term)).for_each(String::clear);
             }
-            Self::Counters => annotations.cards.iter_mut().for_each(|card| card.counters.clear()),
+            Self::Counters => frame.cards_mut().for_each(|card| card.counters.clear()),
             Self::LogMarks | Self::LogStrip | Self::Formulas | Self::Details | Self::LowerSet => {}
         }
         for figure in figures {

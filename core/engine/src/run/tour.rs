@@ -11,7 +11,7 @@ use crate::base::id::NodeId;
 use crate::base::member::MemberKind;
 use crate::base::value::{Phrase, fill};
 use crate::view::figure::Figure;
-use crate::view::{Annotations, Frame, Lens, NodeFrame, Panel, Rank, Status};
+use crate::view::{Frame, Lens, NodeFrame, Panel, Rank, Status};
 
 /// A guided run of a protocol.
 #[derive(Debug)]
@@ -327,11 +327,11 @@ impl TourProgress {
     /// Removes from the pictures each part of the tour's notation whose term no tour step so far has contained.
     ///
     /// The figures also lose their conclusions, unless those report harm, because a tour has its own sentence.
-    pub fn simplify(&self, figures: &mut Vec<Figure>, annotations: &mut Annotations) {
+    pub fn simplify(&self, figures: &mut Vec<Figure>, frame: &mut Frame) {
         figures.iter_mut().filter(|figure| !figure.is_harmful).for_each(|figure| figure.conclusion.clear());
         for (part, term) in self.tour.notation {
             if !self.tour.steps[..self.told.len()].iter().any(|step| step.text.contains(term)) {
-                part.hide(term, figures, annotations);
+                part.hide(term, figures, frame);
             }
         }
     }

@@ -4,7 +4,7 @@ use super::{Answer, Frame, NodeFrame, PhaseTrack, QuorumView, Rank, StepSubject,
 use crate::base::id::{MessageId, NodeId};
 use crate::base::sentence::Sentence;
 
-/// The labels, counters and layout hints that are drawn with a [`Frame`].
+/// The labels and layout hints of a [`Frame`] that belong to no single node or message in flight.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 #[non_exhaustive]
 pub struct Annotations {
@@ -26,12 +26,6 @@ pub struct Annotations {
     pub links: Vec<(NodeId, NodeId)>,
     /// The labels of the timers that get no countdown bar, because they only repeat a routine and race with no other timer.
     pub routine_timers: &'static [&'static str],
-    /// The labels of each node, indexed by node id. Empty for a cluster of more than [`Annotations::NODES_MAX`] nodes.
-    pub cards: Vec<NodeCard>,
-    /// A label for each of the frame's messages, in the same order. Empty if `cards` is empty.
-    pub message_labels: Vec<String>,
-    /// The result of `Views::message_look` for each message in `message_labels`.
-    pub message_looks: Vec<Option<MessageLook>>,
     /// The message that the step delivered or lost.
     pub step_message: Option<StepMessage>,
     /// The step's title, with the name that `step_message` has on its arrow. `None` if the step has no labelled message.
@@ -43,23 +37,45 @@ pub struct Annotations {
 impl Annotations {
     /// Maximum cluster size for which each node gets a `NodeCard` with its labels.
     pub const NODES_MAX: usize = 200;
+}
 
-    /// Returns the default annotations, which follow from `frame` alone. A protocol then edits these defaults.
-    pub fn of(frame: &Frame) -> Self {
-        let nodes = if frame.nodes.len() <= Self::NODES_MAX { &frame.nodes[..] } else { &[] };
-        Self {
-            phases: frame.phases.last().cloned(),
-            cards: nodes.iter().map(NodeCard::of).collect(),
-            ..Self::default()
+impl Frame {
+    /// Sets the annotations and the nodes' cards to the defaults, which follow from the frame alone. A protocol then edits these defaults.
+    pub fn annotate_with_defaults(&mut self) {
+        self.annotations = Annotations { phases: self.phases.last().cloned(), ..Annotations::default() };
+        if self.nodes.len() <= Annotations::NODES_MAX {
+            for node in &mut self.nodes {
+                node.card = Some(Box::new(NodeCard::of(node)));
+            }
         }
     }
 
-    /// Returns a mutable reference to the labels of `node`.
+    /// Returns the nodes' cards, in roster order. Either every node has a card, or none has.
+    pub fn cards(&self) -> impl Iterator<Item = &NodeCard> {
+        self.nodes.iter().filter_map(|node| node.card.as_deref())
+    }
+
+    /// Like [`Frame::cards`], but returns mutable references.
+    pub fn cards_mut(&mut self) -> impl Iterator<Item = &mut NodeCard> {
+        self.nodes.iter_mut().filter_map(|node| node.card.as_deref_mut())
+    }
+
+    /// Returns a mutable reference to the card of `node`.
     ///
     /// # Panics
-    /// If `cards` has no element for `node`. In `Views::annotate`, it has one for every node.
-    pub fn card(&mut self, node: NodeId) -> &mut NodeCard {
-        &mut self.cards[node.index()]
+    /// If the node has no card. In `Views::annotate`, every node has one.
+    pub fn card_mut(&mut self, node: NodeId) -> &mut NodeCard {
+        self.nodes[node.index()].card.as_deref_mut().expect("the frame is annotated")
+    }
+}
+
+impl NodeFrame {
+    /// Returns the node's card.
+    ///
+    /// # Panics
+    /// If the frame is not annotated, or has more than [`Annotations::NODES_MAX`] nodes.
+    pub fn card(&self) -> &NodeCard {
+        self.card.as_deref().expect("the frame is annotated")
     }
 }
 

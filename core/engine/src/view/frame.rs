@@ -1,6 +1,6 @@
 //! Frames: the state of a run at one step, ready to draw.
 
-use super::{Fact, FlightFrame, Panel, PhaseTrack, QuorumView, StepView, VerdictView};
+use super::{Annotations, Fact, FlightFrame, NodeCard, Panel, PhaseTrack, QuorumView, StepView, VerdictView};
 use crate::base::id::NodeId;
 use crate::base::member::{Member, MemberKind};
 use crate::base::time::Time;
@@ -38,6 +38,8 @@ pub struct Frame {
     pub last: Option<StepView>,
     /// The properties, each with its verdict up to this step.
     pub verdicts: Vec<VerdictView>,
+    /// The labels and layout hints of the cluster diagram and the phase strip. Filled by `Session::illustrate`.
+    pub annotations: Annotations,
 }
 
 impl Frame {
@@ -111,6 +113,8 @@ pub struct NodeFrame {
     pub disk: DiskState,
     /// The protocol's description of the node's state, for display.
     pub view: NodeView,
+    /// The node's labels in the cluster diagram. Filled by `Session::illustrate`, for at most [`Annotations::NODES_MAX`] nodes.
+    pub card: Option<Box<NodeCard>>,
     /// All members of the cluster, for formatting node ids in its state.
     pub roster: Arc<[Member]>,
 }

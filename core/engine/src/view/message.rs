@@ -1,6 +1,6 @@
 //! Messages as shown in flight, in the space-time diagram and in the inspector.
 
-use super::{Fact, MarkKind, Status, StepKind, WhyView};
+use super::{Fact, MarkKind, MessageLook, Status, StepKind, WhyView};
 use crate::base::id::{MessageId, NodeId};
 use crate::base::time::Time;
 
@@ -17,6 +17,10 @@ pub struct FlightFrame {
     pub kind: u8,
     /// A one-line summary: `term 3, entries 4–5`. Empty if more than 1,000 messages are in flight.
     pub summary: String,
+    /// The text on the message's arrow: `write 25`. Filled by `Session::illustrate`, if the nodes get cards.
+    pub label: Option<String>,
+    /// The result of `Views::message_look`. Filled together with `label`.
+    pub look: Option<MessageLook>,
     /// When the message was sent.
     pub sent_at: Time,
     /// When the message arrives, or would arrive if it were not lost. Front ends use this to position the message along its path.

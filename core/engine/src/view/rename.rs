@@ -38,6 +38,12 @@ impl<T: Rename> Rename for Option<T> {
     }
 }
 
+impl<T: Rename> Rename for Box<T> {
+    fn rename(&mut self, names: &StoryNames) {
+        (**self).rename(names);
+    }
+}
+
 impl<T: Rename> Rename for [T] {
     fn rename(&mut self, names: &StoryNames) {
         for view in self {
@@ -77,6 +83,7 @@ impl Rename for NodeFrame {
     fn rename(&mut self, names: &StoryNames) {
         self.name.rename(names);
         self.view.rename(names);
+        self.card.rename(names);
         self.roster = Arc::clone(&names.roster);
     }
 }
@@ -142,7 +149,7 @@ macro_rules! rename_elements {
 }
 
 rename_fields! {
-    view::Frame { nodes, flights, phases, overview } except { step, head, now, next_at, idle, manual, twins, cuts, last, verdicts };
+    view::Frame { nodes, flights, phases, overview, annotations } except { step, head, now, next_at, idle, manual, twins, cuts, last, verdicts };
     view::NodeView { headline, quorum, belief, panels } except { role, rank };
     view::Belief { thinks, truth };
     view::Fact { value } except { label };
@@ -152,7 +159,7 @@ rename_fields! {
     view::SpanRow { label, spans };
     view::Stretch { text } except { from, to, tint };
     view::Thing { text, detail } except { tint };
-    view::FlightFrame { summary } except { id, from, to, kind, sent_at, arrives_at, fate, copy_of, forged, sent_step };
+    view::FlightFrame { summary, label } except { look, id, from, to, kind, sent_at, arrives_at, fate, copy_of, forged, sent_step };
     view::PhaseTrack { title } except { phases, current };
 
     view::StepView { title, whys } except { step, at, node, kind, cause, message, sent, marks };
@@ -170,7 +177,7 @@ rename_fields! {
     view::Occurrence { text } except { step, details };
     view::Example { text } except { id, is_anomaly, step, nodes, subject, data };
 
-    view::Annotations { phases, unsimulated, cards, message_labels, step_message, step_title, step_cause } except { subject, arrangement, rows, unused, topology_place, links, routine_timers, message_looks };
+    view::Annotations { phases, unsimulated, step_message, step_title, step_cause } except { subject, arrangement, rows, unused, topology_place, links, routine_timers };
     view::UnsimulatedPart { text } except { nodes };
     view::NodeCard { role, epoch, value, counters } except { nickname, replicas, hides_timers, rank, tone, is_byzantine };
     view::Epoch { text } except { tone, is_old };

@@ -9,7 +9,7 @@ use crate::protocol::{Cell, MessageEnd, Past, PastMessage, PastStep, Protocol, S
 use crate::run::any_world::{AnyWorld, FigureRecorder};
 use crate::spec::message::Message as _;
 use crate::view::figure::Figure;
-use crate::view::{Annotations, Findings, MarkKind, NodeFrame, Status, StepMessage, StepSubject};
+use crate::view::{Findings, Frame, MarkKind, NodeFrame, Status, StepMessage, StepSubject};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -170,14 +170,15 @@ impl<P: Protocol> FigureRecorder for Recorder<P> {
         since: u64,
         reason: Option<usize>,
         findings: &Findings,
-        annotations: Option<&mut Annotations>,
+        frame: Option<&mut Frame>,
     ) -> Vec<Figure> {
         let world = typed::<P>(world);
         let mut past = self.past(world, since, findings);
         let step = past.step;
         past.reason = reason.and_then(|index| past.steps.last()?.reasons.get(index).copied());
         past.subject = (P::VIEWS.subject)(&world.protocol, &past);
-        if let Some(annotations) = annotations {
+        if let Some(frame) = frame {
+            let annotations = &mut frame.annotations;
             annotations.subject = past.subject.clone();
             annotations.step_message = self.message_of(step).map(|message| StepMessage {
                 id: message.id,
@@ -192,7 +193,7 @@ impl<P: Protocol> FigureRecorder for Recorder<P> {
             if let Some(Trigger::Fired { label }) = self.trigger_of(step) {
                 annotations.step_cause = Some(format!("timer: {}", AnyWorld::meta(world).shown_name(label)));
             }
-            (P::VIEWS.annotate)(&world.protocol, &past, annotations);
+            (P::VIEWS.annotate)(&world.protocol, &past, frame);
         }
         (P::VIEWS.figures)(&world.protocol, &past)
     }

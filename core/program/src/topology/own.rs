@@ -8,9 +8,7 @@ use crate::reader::Reader;
 use crate::state::Msg;
 use playground_engine::prelude::*;
 use playground_engine::protocol::Past;
-use playground_engine::view::{
-    Annotations, Counter, Epoch, MessageLook, NodeCard, StepSubject, UnsimulatedPart,
-};
+use playground_engine::view::{Counter, Epoch, Frame, MessageLook, NodeCard, StepSubject, UnsimulatedPart};
 
 const LINKS_MAX: usize = 400;
 const REPLACEMENTS_MAX: usize = 32;
@@ -53,8 +51,8 @@ pub(super) fn label(protocol: &Interpreted, msg: &Msg) -> Result<Label, String> 
 pub(super) fn topology(
     protocol: &Interpreted,
     past: &Past<'_, Interpreted>,
-    defaults: &Annotations,
-) -> Result<Annotations, String> {
+    defaults: &Frame,
+) -> Result<Frame, String> {
     let mut all = defaults.clone();
     if protocol.program.definition.show.topology.is_none() {
         return Ok(all);
@@ -64,24 +62,24 @@ pub(super) fn topology(
     let (own, names) = (Reader::new(&json, "show.topology"), names(protocol));
     own.allow(&["subject", "cards", "links", "phases", "rows", "unused", "unsimulated", "relabel"])?;
     relabel(&own.field("relabel"), &mut all)?;
-    all.unused = nodes(&own.field("unused"), &names)?;
-    all.rows = rows(&own.field("rows"), &names, &all.unused)?;
-    all.unsimulated = unsimulated(&own.field("unsimulated"), &names)?;
-    all.subject = read_subject(protocol, &own.field("subject"))?;
-    all.phases = phases::read(protocol, &own.field("phases"))?;
-    all.links = own.field("links").list(LINKS_MAX, |link| match nodes(link, &names)?[..] {
+    all.annotations.unused = nodes(&own.field("unused"), &names)?;
+    all.annotations.rows = rows(&own.field("rows"), &names, &all.annotations.unused)?;
+    all.annotations.unsimulated = unsimulated(&own.field("unsimulated"), &names)?;
+    all.annotations.subject = read_subject(protocol, &own.field("subject"))?;
+    all.annotations.phases = phases::read(protocol, &own.field("phases"))?;
+    all.annotations.links = own.field("links").list(LINKS_MAX, |link| match nodes(link, &names)?[..] {
         [from, to] => Ok((from, to)),
         _ => Err(link.needs("two nodes")),
     })?;
     for (index, given) in own.field("cards").items(names.len())?.iter().enumerate() {
         let (id, mut unused) = (NodeId::at(index), NodeCard::new(""));
-        let card = all.cards.get_mut(index).unwrap_or(&mut unused);
+        let card = all.nodes.get_mut(index).and_then(|node| node.card.as_deref_mut()).unwrap_or(&mut unused);
         read_card(given, card)?;
         if let Some(mut counter) = counter(&given.field("counter"), &names)?
             && past.nodes.state(id).is_some()
             && (counter.count < counter.needed || past.actor() == Some(id))
         {
-            counter.subject = all.subject.clone();
+            counter.subject = all.annotations.subject.clone();
             card.counters.push(counter);
         }
     }
@@ -106,12 +104,12 @@ pub(crate) fn read_subject(protocol: &Interpreted, own: &Reader<'_>) -> Result<S
 }
 
 /// Applies the optional replacements of whole words to the labels of the messages.
-fn relabel(own: &Reader<'_>, all: &mut Annotations) -> Result<(), String> {
+fn relabel(own: &Reader<'_>, all: &mut Frame) -> Result<(), String> {
     for pair in own.items(REPLACEMENTS_MAX)?.iter() {
         let texts = pair.list(2, |text| Ok(format!(" {} ", text.text()?)))?;
         let [old, new] = &texts[..] else { return Err(pair.needs("two texts")) };
-        let delivered = all.step_message.as_mut().map(|message| &mut message.label);
-        for label in all.message_labels.iter_mut().chain(delivered) {
+        let delivered = all.annotations.step_message.as_mut().map(|message| &mut message.label);
+        for label in all.flights.iter_mut().flat_map(|flight| &mut flight.label).chain(delivered) {
             let replaced = format!(" {label} ").replace(old, new).trim().to_owned();
             if super::fits(&replaced) {
                 *label = replaced;

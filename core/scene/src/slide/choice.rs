@@ -94,7 +94,7 @@ impl Survey {
     /// Returns whether the node cards keep enough rows of text: two beside a figure, or one if the topology is alone.
     /// Fewer rows are enough if the cards have no more rows without magnification.
     fn topology_fits(&self, layout: &Layout, room: &Room) -> bool {
-        let Sample { frame, annotations, .. } = &self.last;
+        let Sample { frame, .. } = &self.last;
         let is_shared = layout.slot.is_some();
         if is_shared && layout.topology_width < SHARED_WIDTH_MIN {
             return false;
@@ -104,7 +104,8 @@ impl Survey {
         }
         // The name counts as a line, so that a named card is not reduced to a dot either.
         let lines = |width, height| {
-            let spots = Geometry::of(frame, annotations, room.placement, width, height).spots;
+            let spots =
+                Geometry::of(frame, frame.annotations.topology_place, room.placement, width, height).spots;
             spots.iter().map(|spot| spot.size.rows + usize::from(!spot.size.is_dot())).max().unwrap_or(0)
         };
         let kept = lines(layout.topology_width, layout.height);

@@ -9,7 +9,7 @@ mod layout;
 mod survey;
 
 pub use layout::Layout;
-pub use survey::{Survey, figures_or_charts, without_step};
+pub use survey::{Survey, figures_or_charts};
 
 use crate::Font;
 use crate::topology::Placement;

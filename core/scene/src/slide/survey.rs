@@ -10,7 +10,7 @@ use playground_engine::id::NodeId;
 use playground_engine::protocol::Meta;
 use playground_engine::session::Session;
 use playground_engine::view::figure::{Figure, FigureBody};
-use playground_engine::view::{Annotations, Frame, Lens, Panel};
+use playground_engine::view::{Frame, Lens, Panel};
 use std::borrow::Cow;
 
 /// Returns a system's `own` figures or, if there are none, the line charts of the frame's overview.
@@ -25,17 +25,16 @@ pub fn figures_or_charts<'a>(own: &'a [Figure], frame: &Frame) -> Cow<'a, [Figur
     Cow::Owned(charts.collect())
 }
 
-/// Returns annotations that highlight no message and no cause, for a slide whose text is not about the last step.
-pub fn without_step(annotations: &Annotations) -> Annotations {
-    let mut annotations = annotations.clone();
-    (annotations.step_message, annotations.step_cause) = (None, None);
-    annotations
+/// Returns a copy of `frame` that highlights no message and no cause, for a slide whose text is not about the last step.
+fn without_step(frame: &Frame) -> Frame {
+    let mut frame = frame.clone();
+    (frame.annotations.step_message, frame.annotations.step_cause) = (None, None);
+    frame
 }
 
 /// The views of one step.
 pub(super) struct Sample {
     pub frame: Frame,
-    pub annotations: Annotations,
     pub figures: Vec<Figure>,
     has_own_figures: bool,
 }
@@ -45,10 +44,10 @@ impl Sample {
         if session.present() != step {
             session.seek(step);
         }
-        let frame = session.frame(&Lens::default());
-        let (own, annotations) = session.illustrate(&frame);
+        let mut frame = session.frame(&Lens::default());
+        let own = session.illustrate(&mut frame);
         let figures = figures_or_charts(&own, &frame).into_owned();
-        Self { frame, annotations, figures, has_own_figures: !own.is_empty() }
+        Self { frame, figures, has_own_figures: !own.is_empty() }
     }
 }
 
@@ -79,7 +78,7 @@ impl Survey {
     /// Draws the slide's last step. At its magnification, the picture is no larger than the room.
     pub fn still(&self, room: &Room) -> Magnified {
         let layout = self.layout(room);
-        let Sample { frame, annotations, figures, .. } = &self.last;
+        let Sample { frame, figures, .. } = &self.last;
         let mut picture = Picture::default();
         if layout.has_topology() {
             let options = Still {
@@ -89,8 +88,8 @@ impl Survey {
                 now_us: frame.now.us() as f64,
                 marked: &self.marked,
             };
-            let annotations = if room.tells_step { annotations } else { &without_step(annotations) };
-            picture = topology::without_legend(self.meta, frame, annotations, &options).0;
+            let frame = if room.tells_step { frame } else { &without_step(frame) };
+            picture = topology::without_legend(self.meta, frame, &options).0;
         }
         picture.add(layout.compose(self.meta, frame, figures), Point::new(layout.topology_width, 0.0));
         layout.magnify(picture, layout.width)

@@ -7,8 +7,8 @@ use crate::figures::{self, Canvas};
 use crate::topology::{self, Placement, Still};
 use crate::{Anchor, Color, Font, Picture, flow};
 use playground_engine::id::NodeId;
+use playground_engine::view::TopologyPlace;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, TopologyPlace};
 use std::borrow::Cow;
 
 /// Minimum width of a frame in which the topology stands beside the figure, in pixels. In a narrower frame the
@@ -68,11 +68,11 @@ pub fn fit(figure: &Figure, room: &Canvas<'_>, zoom_max: f64) -> Magnified {
 }
 
 /// Draws the topology beside the main figure, as one picture. Nothing is scaled, so a large figure makes the picture higher than `room`.
-pub fn still(figures: &[Figure], annotations: &Annotations, marked: &[NodeId], room: &Canvas<'_>) -> Picture {
-    let mut annotations = annotations.clone();
+pub fn still(figures: &[Figure], marked: &[NodeId], room: &Canvas<'_>) -> Picture {
+    let mut frame = room.frame.clone();
     let figure = figures.get(main_figure(figures));
     if figure.is_some() {
-        annotations.topology_place = TopologyPlace::Narrow;
+        frame.annotations.topology_place = TopologyPlace::Narrow;
     }
     let options = Still {
         width: if figure.is_some() { (TOPOLOGY_SHARE * room.width).round() } else { room.width },
@@ -81,7 +81,7 @@ pub fn still(figures: &[Figure], annotations: &Annotations, marked: &[NodeId], r
         now_us: room.frame.now.us() as f64,
         marked,
     };
-    let (topology, _) = topology::without_legend(room.meta, room.frame, &annotations, &options);
+    let (topology, _) = topology::without_legend(room.meta, &frame, &options);
     let Some(figure) = figure else { return topology };
     let width = room.width - options.width - GAP;
     let title = flow::paragraph(&figure.title, Font::new(13.0).bold(), Color::Ink, width, Anchor::Start)

@@ -11,7 +11,7 @@ use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
 use crate::{Color, Shape, Story, Subject};
 use playground_engine::protocol::Meta;
-use playground_engine::view::{Annotations, FlightFrame, Frame, MessageLook};
+use playground_engine::view::{FlightFrame, Frame, MessageLook};
 use std::rc::Rc;
 
 /// Maximum number of in-flight messages for which each broadcast gets its own label. Above it, older messages with equal text share a label.
@@ -43,18 +43,19 @@ pub struct Drawing {
 
 impl Drawing {
     /// Lays out a frame. `unfolded[i]` says whether message `i` of the frame is drawn as an arrow rather than a dot.
+    /// The message or cause of the last step is drawn only if `tells_step` is set.
     pub fn new(
         meta: &Meta,
         frame: &Frame,
-        annotations: &Annotations,
+        tells_step: bool,
         geometry: Rc<Geometry>,
         fences: Rc<Fences>,
         unfolded: &[bool],
     ) -> Self {
         let (routes, bundles) = routes(frame, &geometry, &fences, unfolded);
         let (mut flights, mut dots) = (Vec::<Flight>::new(), vec![]);
-        let story = Story::of(annotations);
-        let look_of = |index: usize| annotations.message_looks.get(index).copied().flatten();
+        let story = Story::of(frame);
+        let look_of = |index: usize| frame.flights[index].look;
         let color_of = |index: usize| story.message_color(meta, frame.flights[index].kind, look_of(index));
         for &route in &routes {
             let Ok(index) = frame.flights.binary_search_by_key(&route.id, |flight| flight.id) else {
@@ -67,7 +68,7 @@ impl Drawing {
             }
             let color = if is_redundant(meta, frame, flight) { Color::Edge } else { color_of(index) };
             let name = meta.message_name(flight.kind);
-            let text = qualified(annotations.message_labels.get(index).unwrap_or(&name), flight);
+            let text = qualified(flight.label.as_ref().unwrap_or(&name), flight);
             let alike = frame.flights.iter().filter(|other| is_alike(flight, other)).count();
             // The loop of a node's messages to itself has room for one label.
             let is_piled = alike > if flight.from == flight.to { 1 } else { LINK_LABELS_MAX };
@@ -112,16 +113,17 @@ impl Drawing {
         // The step's label avoids the positions that the arrowheads have at the time of the step.
         let heads = flights.iter().map(|flight| head_area(flight.route.at(frame.now.us() as f64)));
         let mut taken: Vec<Rect> = heads.chain(obstacles).collect();
-        let step_arrow = annotations.step_message.as_ref().map(|message| {
+        let step_arrow = frame.annotations.step_message.as_ref().filter(|_| tells_step).map(|message| {
             let color = story.message_color(meta, message.kind, message.look);
             StepArrow::new(color, frame, message, &geometry, &fences, &mut taken)
         });
+        let cause = frame.annotations.step_cause.as_ref().filter(|_| tells_step);
         let step_label = step_arrow
             .as_ref()
             .map(StepArrow::label)
-            .or_else(|| cause_label(frame, annotations.step_cause.as_ref()?, &geometry, &routes, &mut taken));
+            .or_else(|| cause_label(frame, cause?, &geometry, &routes, &mut taken));
         let obstacles = taken.split_off(flights.len());
-        let timers = TimerBar::all(meta, frame, annotations, &geometry);
+        let timers = TimerBar::all(meta, frame, &geometry);
         Self { geometry, fences, routes, dots, timers, flights, step_arrow, step_label, obstacles }
     }
 

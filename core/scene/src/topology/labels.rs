@@ -25,7 +25,7 @@ pub fn describe(meta: &Meta, frame: &Frame) -> String {
 /// Returns the accessible name of a node: `n3, leader, term 3, 5 log entries, 4 committed`.
 pub fn describe_node(meta: &Meta, node: &NodeFrame, annotations: &Annotations) -> String {
     // Some protocols give a crashed node the role “crashed”, which must not be said twice.
-    let card = annotations.cards.get(node.id.index());
+    let card = node.card.as_deref();
     let role = match card {
         _ if node.status == Status::Crashed => "crashed",
         // A program without `roles` names a node's role only on the card.
@@ -53,7 +53,7 @@ pub fn describe_node(meta: &Meta, node: &NodeFrame, annotations: &Annotations) -
     } else if let Some(headline) = &node.view.headline {
         parts.push(format!("{} {}", headline.label, node.headline()));
     }
-    for counter in annotations.cards.get(node.id.index()).iter().flat_map(|card| &card.counters) {
+    for counter in card.iter().flat_map(|card| &card.counters) {
         let voters: Vec<&str> =
             counter.voters.iter().map(|id| node.roster[id.index()].name.as_str()).collect();
         parts.push(if voters.is_empty() {
@@ -82,7 +82,7 @@ pub fn describe_node(meta: &Meta, node: &NodeFrame, annotations: &Annotations) -
 pub(super) fn describe_flight(view: &View<'_>, index: usize) -> String {
     let flight = &view.frame.flights[index];
     let kind = view.meta.message_name(flight.kind);
-    let name = view.annotations.message_labels.get(index).unwrap_or(&kind);
+    let name = flight.label.as_ref().unwrap_or(&kind);
     let fate = match flight.fate {
         FlightFate::Arrives => "",
         FlightFate::Dies { at_cut: true, .. } => ", will be lost: its link is cut",
@@ -111,8 +111,9 @@ mod tests {
         let mut session =
             playground_core::registry::find("pbft").unwrap().scenario("normal-request").unwrap().session;
         session.seek(17);
-        let frame = session.frame(&Lens::default());
-        let label = describe_node(session.meta(), &frame.nodes[1], &session.illustrate(&frame).1);
+        let mut frame = session.frame(&Lens::default());
+        session.illustrate(&mut frame);
+        let label = describe_node(session.meta(), &frame.nodes[1], &frame.annotations);
         assert_eq!(label, "n2, backup, view 0, commits 1 of 3, 1 log entry");
     }
 

@@ -99,7 +99,7 @@ pub fn entries(view: &View<'_>) -> Vec<Entry> {
     }));
     entries.extend(redundancy_note(meta, frame).map(|note| Entry::new(symbols::message(Color::Edge), &note)));
     for (node, _) in frame.nodes.iter().zip(&drawing.geometry.spots).filter(|(_, spot)| spot.size.rows == 0) {
-        let card = &view.annotations.cards[node.id.index()];
+        let card = node.card();
         let label = if card.tone.is_some() { &card.value } else { node.view.role };
         if let Some(fill) =
             Fill::of_card(meta, node, card).filter(|_| entries.iter().all(|entry| entry.label != label))
@@ -117,7 +117,7 @@ pub(super) fn finding_entry() -> Entry {
 
 /// Explains thick arrows, masks, stacks, unused nodes and the part that is not simulated.
 fn push_architecture_entries(view: &View<'_>, entries: &mut Vec<Entry>) {
-    let View { drawing, annotations, .. } = *view;
+    let View { drawing, frame, .. } = *view;
     if drawing.flights.iter().any(|flight| flight.is_data)
         || drawing.step_arrow.as_ref().is_some_and(|arrow| arrow.is_data)
     {
@@ -125,27 +125,23 @@ fn push_architecture_entries(view: &View<'_>, entries: &mut Vec<Entry>) {
             entries.push(Entry::new(Shape::path("M-9 0H9").stroke(Color::Ink2, width), label));
         }
     }
-    if annotations
-        .cards
-        .iter()
-        .zip(&drawing.geometry.spots)
-        .any(|(card, spot)| card.is_byzantine && spot.size.rows > 0)
+    if frame.cards().zip(&drawing.geometry.spots).any(|(card, spot)| card.is_byzantine && spot.size.rows > 0)
     {
         let symbol = Some(symbols::sample(symbols::mask(), 30.0, 18.0));
         entries.push(Entry { symbol, ..Entry::note("Byzantine".into()) });
     }
-    let mut counts = annotations.cards.iter().map(|card| card.replicas).filter(|count| *count > 1);
+    let mut counts = frame.cards().map(|card| card.replicas).filter(|count| *count > 1);
     if let Some(first) = counts.next() {
         let count = if counts.all(|count| count == first) { first.to_string() } else { "several".to_owned() };
         let sheet = Shape::rect(SAMPLE_BOX, 2.0).fill(Color::Surface).stroke(Color::Edge, 1.0);
         let stack = Shape::group([1.5, -1.5].map(|by| sheet.clone().translate(Point::new(by, by))));
         entries.push(Entry::new(stack, &format!("{count} replicas, simulated as one node")));
     }
-    if annotations.unsimulated.is_some() {
+    if frame.annotations.unsimulated.is_some() {
         entries.push(Entry::new(band(SAMPLE_BOX), "not simulated"));
     }
-    if !annotations.unused.is_empty() {
-        let names: Vec<&str> = annotations.unused.iter().map(|id| view.node_name(*id)).collect();
+    if !frame.annotations.unused.is_empty() {
+        let names: Vec<&str> = frame.annotations.unused.iter().map(|id| view.node_name(*id)).collect();
         entries.push(Entry::note(format!("not needed here: {}", names.join(", "))));
     }
 }

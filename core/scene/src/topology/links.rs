@@ -12,7 +12,7 @@ const LINKED_NODES_MAX: usize = 9;
 pub(super) fn draw_links(view: &View<'_>) -> Shape {
     let geometry = &view.drawing.geometry;
     let mut parts = Vec::new();
-    for (from, to) in &view.annotations.links {
+    for (from, to) in &view.frame.annotations.links {
         let line = geometry.link(*from, *to);
         parts.push(Shape::path(line.shaft()).stroke(Color::Hairline, 6.0).class("fixed-link"));
     }

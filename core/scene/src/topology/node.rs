@@ -25,22 +25,17 @@ pub struct TimerBar {
 
 impl TimerBar {
     /// Returns the countdown bar of each running node's next timer. A node that is drawn as a dot has none.
-    pub(super) fn all(
-        meta: &Meta,
-        frame: &Frame,
-        annotations: &Annotations,
-        geometry: &Geometry,
-    ) -> Vec<Self> {
+    pub(super) fn all(meta: &Meta, frame: &Frame, geometry: &Geometry) -> Vec<Self> {
         let bar = |(node, spot): (&NodeFrame, &Spot)| {
-            let content = annotations.cards.get(node.id.index())?;
+            let content = node.card.as_ref()?;
             if node.status != Status::Up || content.hides_timers || spot.size.is_dot() {
                 return None;
             }
             let racing =
-                node.timers.iter().filter(|timer| !annotations.routine_timers.contains(&timer.label));
+                node.timers.iter().filter(|timer| !frame.annotations.routine_timers.contains(&timer.label));
             let timer = racing.min_by_key(|timer| timer.due).filter(|own| own.due < Time::NEVER)?;
             let label = meta.shown_name(timer.label);
-            let card = Card { timer: Some(&label), ..card(meta, annotations, node, spot) };
+            let card = Card { timer: Some(&label), ..card(meta, &frame.annotations, node, spot) };
             let (area, color) = (card.timer_bar(), card.ink());
             Some(Self {
                 node: node.id,
@@ -98,7 +93,7 @@ pub fn draw_halos(geometry: &Geometry, nodes: &[NodeId]) -> Shape {
 }
 
 fn card<'a>(meta: &Meta, annotations: &'a Annotations, node: &'a NodeFrame, spot: &Spot) -> Card<'a> {
-    let content = &annotations.cards[node.id.index()];
+    let content = node.card();
     let other = content.counters.first().map(|counter| counter.subject.differences(&annotations.subject));
     // The card's own name and tab need not be repeated.
     let is_shown = |part: &String| content.epoch.as_ref().is_some_and(|epoch| epoch.text == *part);
@@ -122,7 +117,7 @@ fn draw_node(view: &View<'_>, node: &NodeFrame, spot: &Spot) -> Shape {
     let card = Card {
         timer: drawing.timers.iter().find(|bar| bar.node == node.id).map(|bar| bar.label.as_str()),
         is_marked: view.marked.contains(&node.id),
-        ..card(view.meta, view.annotations, node, spot)
+        ..card(view.meta, &view.frame.annotations, node, spot)
     };
     let (is_selected, mut face) = (view.is_selected(subject), card.face());
     if spot.size.is_dot() {
@@ -137,7 +132,7 @@ fn draw_node(view: &View<'_>, node: &NodeFrame, spot: &Spot) -> Shape {
     }
     // Visible text stays outside the button, whose accessible name says more.
     let button = card.button(
-        labels::describe_node(view.meta, node, view.annotations),
+        labels::describe_node(view.meta, node, &view.frame.annotations),
         view.interaction.tab_stop == node.id,
         is_selected,
     );

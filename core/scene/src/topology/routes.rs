@@ -197,6 +197,8 @@ mod tests {
             to: NodeId(1),
             kind: 0,
             summary: String::new(),
+            label: None,
+            look: None,
             sent_at: Time(1_000),
             arrives_at: Time(11_000),
             fate,

@@ -6,7 +6,7 @@ use crate::geometry::Point;
 use crate::{Form, Picture, Shape};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::Meta;
-use playground_engine::view::{Annotations, Frame};
+use playground_engine::view::Frame;
 use std::rc::Rc;
 
 /// The options of [`still`].
@@ -24,9 +24,9 @@ pub struct Still<'a> {
     pub marked: &'a [NodeId],
 }
 
-/// Draws a frame as the paused page shows it.
-pub fn still(meta: &Meta, frame: &Frame, annotations: &Annotations, options: &Still<'_>) -> Picture {
-    let (Picture { width, height, mut shapes }, entries) = without_legend(meta, frame, annotations, options);
+/// Draws an annotated frame as the paused page shows it.
+pub fn still(meta: &Meta, frame: &Frame, options: &Still<'_>) -> Picture {
+    let (Picture { width, height, mut shapes }, entries) = without_legend(meta, frame, options);
     let legend = legend::draw(entries, width);
     let total = height + legend.height;
     shapes.push(legend.at(Point::new(0.0, height)));
@@ -37,28 +37,21 @@ pub fn still(meta: &Meta, frame: &Frame, annotations: &Annotations, options: &St
 pub(crate) fn without_legend(
     meta: &Meta,
     frame: &Frame,
-    annotations: &Annotations,
     options: &Still<'_>,
 ) -> (Picture, Vec<legend::Entry>) {
     let Still { width, height, placement, now_us, marked } = *options;
     let (mut shapes, entries) = if large_cluster::is_needed(frame) {
         let cluster = Cluster { meta, frame, positions: &Positions::of(frame, width, height), marked };
         let mut shapes = cluster.layers(None, Some(now_us));
-        shapes.extend(cluster.actor(annotations, width));
+        shapes.extend(cluster.actor(true, width));
         (shapes, cluster.legend())
     } else {
-        let geometry = Rc::new(Geometry::of(frame, annotations, placement, width, height));
+        let geometry =
+            Rc::new(Geometry::of(frame, frame.annotations.topology_place, placement, width, height));
         let fences = Rc::new(Fences::of(frame, &geometry));
-        let drawing = &Drawing::new(meta, frame, annotations, geometry, fences, &unfolded(frame, false, &[]));
-        let view = View {
-            meta,
-            frame,
-            drawing,
-            annotations,
-            marked,
-            now_us: Some(now_us),
-            interaction: Interaction::default(),
-        };
+        let drawing = &Drawing::new(meta, frame, true, geometry, fences, &unfolded(frame, false, &[]));
+        let view =
+            View { meta, frame, drawing, marked, now_us: Some(now_us), interaction: Interaction::default() };
         (view.layers(), legend::entries(&view))
     };
     retain_visible(&mut shapes);

@@ -17,7 +17,7 @@ pub(super) fn band(area: Rect) -> Shape {
 pub(super) fn draw_unsimulated(view: &View<'_>) -> Shape {
     let geometry = &view.drawing.geometry;
     let mut shapes = vec![];
-    if let (Some(part), Some(area)) = (&view.annotations.unsimulated, geometry.band) {
+    if let (Some(part), Some(area)) = (&view.frame.annotations.unsimulated, geometry.band) {
         for spot in part.nodes.iter().filter_map(|node| geometry.spot(*node)) {
             let line = Shape::line(Point::new(spot.center.x, area.y), spot.center);
             shapes.push(line.stroke(Color::Edge, 1.0).dashes(&[5.0, 3.0]));

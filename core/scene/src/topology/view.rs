@@ -4,7 +4,7 @@ use super::Drawing;
 use crate::Subject;
 use playground_engine::id::NodeId;
 use playground_engine::protocol::Meta;
-use playground_engine::view::{Annotations, Frame};
+use playground_engine::view::Frame;
 
 /// Everything that the shapes of one frame depend on.
 #[derive(Clone, Copy)]
@@ -15,8 +15,6 @@ pub struct View<'a> {
     pub frame: &'a Frame,
     /// The frame's layout.
     pub drawing: &'a Drawing,
-    /// The texts and counters to show on the frame's nodes and messages.
-    pub annotations: &'a Annotations,
     /// The nodes that a finding concerns.
     pub marked: &'a [NodeId],
     /// The simulated time in microseconds; `None` leaves messages and timers for the page to place.

@@ -30,14 +30,16 @@ fn frame_faults(
     session: &mut Session,
     (frame_width, height, zoom_min): (f64, f64, f64),
 ) -> Vec<String> {
-    let (frame, meta, width) = (&session.frame(&Lens::default()), session.meta(), frame_width - 2.0 * MARGIN);
-    let (figures, mut annotations) = session.illustrate(frame);
+    let mut frame = session.frame(&Lens::default());
+    let (meta, width) = (session.meta(), frame_width - 2.0 * MARGIN);
+    let figures = session.illustrate(&mut frame);
+    frame.annotations.topology_place = compact::topology_place(frame_width);
+    let frame = &frame;
     let (topology_room, figure_room) = match (figures.is_empty(), frame_width < BESIDE_WIDTH_MIN) {
         (true, _) => ((width, height), (0.0, 0.0)),
         (false, true) => ((width, TOPOLOGY_SHARE * height), (width, (1.0 - TOPOLOGY_SHARE) * height)),
         (false, false) => ((TOPOLOGY_SHARE * width, height), ((1.0 - TOPOLOGY_SHARE) * width - GAP, height)),
     };
-    annotations.topology_place = compact::topology_place(frame_width);
     let zoom = compact::topology_zoom_max(topology_room.0, topology_room.1).min(1.0);
     let options = Still {
         width: topology_room.0 / zoom,
@@ -47,7 +49,7 @@ fn frame_faults(
         marked: &[],
     };
     let name = format!("embed {name}@{} {frame_width}", frame.step);
-    let mut found = faults(&name, &topology::still(meta, frame, &annotations, &options));
+    let mut found = faults(&name, &topology::still(meta, frame, &options));
     // Labels of messages may touch in a small topology.
     found.retain(|fault| fault.ends_with("leaves the picture"));
     let room = Canvas { width: figure_room.0, height: figure_room.1 - TITLE_HEIGHT, meta, frame };
@@ -66,20 +68,16 @@ fn frame_faults(
 /// Returns an SVG file with a title, the picture of the session's current step, and a text.
 fn poster(session: &mut Session, title: &str, text: &str) -> String {
     let (frame_width, height, _) = FRAMES[1];
-    let (frame, width) = (&session.frame(&Lens::default()), frame_width - 2.0 * MARGIN);
-    let (figures, annotations) = session.illustrate(frame);
+    let width = frame_width - 2.0 * MARGIN;
+    let frame = &mut session.frame(&Lens::default());
+    let figures = session.illustrate(frame);
     let marked = topology::concerned_nodes(&session.findings(), frame);
     let paragraph = |text, font, color| {
         flow::paragraph(text, font, color, width - 2.0 * MARGIN, Anchor::Start).padded(MARGIN, MARGIN)
     };
     let parts = [
         paragraph(title, Font::new(15.0).bold(), Color::Ink),
-        compact::still(
-            &figures,
-            &annotations,
-            &marked,
-            &Canvas { width, height, meta: session.meta(), frame },
-        ),
+        compact::still(&figures, &marked, &Canvas { width, height, meta: session.meta(), frame }),
         paragraph(text, Font::new(14.0), Color::Ink),
     ];
     let Markup { elements, height, .. } =

@@ -10,7 +10,7 @@ use playground_core::registry::{Entry, catalogue};
 use playground_core::session::Session;
 use playground_engine::tour::TourProgress;
 use playground_engine::view::figure::{Figure, FigureBody};
-use playground_engine::view::{Annotations, Frame, Lens, Panel};
+use playground_engine::view::{Frame, Lens, Panel};
 use playground_scene::figures::{self, Canvas};
 use playground_scene::geometry::Rect;
 use playground_scene::stage::{Arrangement, Division, Magnified, compact};
@@ -46,7 +46,6 @@ struct Opening {
     session: Session,
     frame: Frame,
     figures: Vec<Figure>,
-    annotations: Annotations,
     /// The figures at the end of the run, for which the page divides its stage.
     typical: Vec<Figure>,
 }
@@ -57,9 +56,9 @@ impl Opening {
         session.seek(session.length());
         let typical = session.figures();
         session.seek(step);
-        let frame = session.frame(&Lens::default());
-        let (figures, annotations) = session.illustrate(&frame);
-        Self { session, frame, figures, annotations, typical }
+        let mut frame = session.frame(&Lens::default());
+        let figures = session.illustrate(&mut frame);
+        Self { session, frame, figures, typical }
     }
 
     fn canvas(&self, width: f64, height: f64) -> Canvas<'_> {
@@ -71,12 +70,12 @@ impl Opening {
         self.figures.iter().all(|figure| matches!(figure.body, FigureBody::Logs(_)))
     }
 
-    fn topology(&self, annotations: &Annotations, width: f64, height: f64) -> String {
+    fn topology(&self, frame: &Frame, width: f64, height: f64) -> String {
         let zoom = if width == DESKTOP_TOUR.0 { TOUR_ZOOM } else { 1.0 };
         let (width, height) = (width / zoom, height / zoom);
-        let now_us = self.frame.now.us() as f64;
+        let now_us = frame.now.us() as f64;
         let options = Still { width, height, placement: Placement::default(), now_us, marked: &[] };
-        placed(still(self.session.meta(), &self.frame, annotations, &options), zoom, 0.0, 0.0)
+        placed(still(self.session.meta(), frame, &options), zoom, 0.0, 0.0)
     }
 
     /// Draws the topology with the figures beside or under it. `side` is the width that the topology leaves for the side panel.
@@ -86,12 +85,12 @@ impl Opening {
             // The page puts the run's tables and charts beside the topology.
             let has_charts = self.frame.overview.iter().any(|panel| !matches!(panel, Panel::Facts { .. }));
             let share = if has_charts { 0.66 } else { 1.0 };
-            return self.topology(&self.annotations, share * width, height - LEGEND_HEIGHT);
+            return self.topology(&self.frame, share * width, height - LEGEND_HEIGHT);
         }
         let division =
-            Division::choose(self.annotations.topology_place, self.frame.nodes.len(), &self.typical);
-        let mut annotations = self.annotations.clone();
-        annotations.topology_place = division.place();
+            Division::choose(self.frame.annotations.topology_place, self.frame.nodes.len(), &self.typical);
+        let mut frame = self.frame.clone();
+        frame.annotations.topology_place = division.place();
         let beside = |share: f64, gap: f64| {
             let x = (1.0 - share) * width - MARGIN;
             ((x - gap, height), Rect { x, y: 0.0, w: share * width + side, h: height })
@@ -105,7 +104,7 @@ impl Opening {
                 Rect { x: 2.0 * MARGIN, y: 205.0, w: width + side - 3.0 * MARGIN, h: height - 205.0 },
             ),
         };
-        self.topology(&annotations, topology.0, topology.1 - LEGEND_HEIGHT) + &self.arranged(room, usize::MAX)
+        self.topology(&frame, topology.0, topology.1 - LEGEND_HEIGHT) + &self.arranged(room, usize::MAX)
     }
 
     /// Draws at most `count` figures in the middle of `room`, with the magnification that they keep throughout the run.
@@ -131,7 +130,7 @@ impl Opening {
     }
 
     fn in_frame(&self) -> String {
-        let picture = compact::still(&self.figures, &self.annotations, &[], &self.canvas(FRAME.0, FRAME.1));
+        let picture = compact::still(&self.figures, &[], &self.canvas(FRAME.0, FRAME.1));
         let zoom = (100.0 * FRAME.1 / picture.height).floor().min(100.0) / 100.0;
         placed(picture, zoom, 0.0, 0.0)
     }
@@ -140,14 +139,14 @@ impl Opening {
     fn on_phone(&self) -> (String, f64) {
         let (width, height) = PHONE;
         let Some(first) = self.figures.first() else {
-            return (self.topology(&self.annotations, width, PHONE_TOUR_HEIGHT), PHONE_TOUR_HEIGHT);
+            return (self.topology(&self.frame, width, PHONE_TOUR_HEIGHT), PHONE_TOUR_HEIGHT);
         };
         let draw =
             |height| figures::draw(first, &self.canvas(width - 2.0 * MARGIN, height).for_figure(first, 1));
         if self.has_only_logs() {
             let logs = draw(STACKED_HEIGHT);
             let height = STACKED_HEIGHT + logs.height;
-            let topology = self.topology(&self.annotations, width, STACKED_HEIGHT);
+            let topology = self.topology(&self.frame, width, STACKED_HEIGHT);
             return (topology + &placed(logs, 1.0, MARGIN, STACKED_HEIGHT), height);
         }
         captioned(first, Magnified { picture: draw(height), zoom: 1.0 }, Font::new(13.0), MARGIN, 0.0)
@@ -214,7 +213,7 @@ fn tour_screen(entry: &Entry) -> String {
     );
     let mut progress = TourProgress::new(tour);
     assert_eq!(progress.advance(&opening.session, &opening.frame), Some(vec![]), "the tour begins at once");
-    progress.simplify(&mut opening.figures, &mut opening.annotations);
+    progress.simplify(&mut opening.figures, &mut opening.frame);
     let sentence = svg::escape(&progress.words(progress.step().unwrap().text, &opening.frame));
     let (title, pictures) = (svg::escape(entry.meta.title), opening.pictures(DESKTOP_TOUR, 0.0));
     format!("<h1>{title}</h1>\n{pictures}<p class=\"first-words first-tour\">{sentence}</p>\n")

@@ -17,15 +17,15 @@ fn long_names_are_whole_in_the_topology_the_strip_and_the_logs() {
     recipe.names.extend((1..).zip(NAMES).map(|(number, name)| (format!("n{number}"), name.into())));
     let mut session = open(&recipe).unwrap();
     session.seek(254);
-    let (meta, frame) = (session.meta(), &session.frame(&Lens::default()));
-    let (figures, annotations) = session.illustrate(frame);
-    let (story, content) = (Story::of(&annotations), session.space_time(Time(0), frame.now, 100));
+    let (meta, frame) = (session.meta(), &mut session.frame(&Lens::default()));
+    let figures = session.illustrate(frame);
+    let (story, content) = (Story::of(frame), session.space_time(Time(0), frame.now, 100));
     for (width, height) in [(366.0, 200.0), (366.0, 340.0), (1_080.0, 640.0)] {
         let now_us = frame.now.us() as f64;
         let options = Still { width, height, placement: Placement::Ring, now_us, marked: &[] };
         let strip = Strip::new(frame, (Time(0), frame.now), width, 16.0);
         for (kind, picture) in [
-            ("topology", still(meta, frame, &annotations, &options)),
+            ("topology", still(meta, frame, &options)),
             ("strip", strip.diagram(meta, frame, &story, &content, &[], false).picture(width)),
             ("logs", draw(&figures[0], &Canvas { width, height, meta, frame })),
         ] {

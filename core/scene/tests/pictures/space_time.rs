@@ -2,6 +2,7 @@
 
 use crate::support::{faults, texts};
 use all_systems::find;
+use playground_core::id::NodeId;
 use playground_core::registry::catalogue;
 use playground_core::session::Session;
 use playground_core::time::Time;
@@ -48,8 +49,9 @@ fn the_diagrams_of_every_system_can_be_read_at_every_size() {
     for entry in catalogue() {
         let mut session = played(entry.meta.slug, entry.scenarios[0].id);
         let step = session.seek(session.length().min(600) / 2);
-        let (meta, frame) = (session.meta(), session.frame(&Lens::BARE));
-        let story = Story::of(&session.illustrate(&frame).1);
+        let (meta, mut frame) = (session.meta(), session.frame(&Lens::BARE));
+        session.illustrate(&mut frame);
+        let story = Story::of(&frame);
         for size in [(1000.0, 560.0), (660.0, 300.0), (340.0, 380.0)] {
             let clocks = if frame.nodes.len() <= 10 { Stamps::Vector } else { Stamps::Lamport };
             for stamps in [Stamps::None, clocks] {
@@ -122,8 +124,9 @@ fn arrows_have_the_labels_of_the_topology_and_the_legend_has_no_codes() {
     let mut session = played("raft", "first-election");
     let shown = words(&handout(&mut session, (0, 9), &Annotations::default(), 9));
     session.seek(1);
-    let frame = session.frame(&Lens::BARE);
-    assert!(shown.contains(&session.illustrate(&frame).1.message_labels[0]), "{shown:?}");
+    let mut frame = session.frame(&Lens::BARE);
+    session.illustrate(&mut frame);
+    assert!(shown.contains(frame.flights[0].label.as_ref().unwrap()), "{shown:?}");
     assert!(!shown.contains(&"RequestVote".into()), "the legend has the words of the arrows: {shown:?}");
     for word in shown.iter().flat_map(|text| text.split(' ')) {
         assert!(session.meta().messages.iter().all(|kind| kind.code != word), "{word}");
@@ -182,9 +185,9 @@ fn a_message_has_the_colour_of_its_value_in_the_page_and_in_the_strip() {
     let mut colors = vec![];
     for step in 1..=34 {
         session.seek(step);
-        let frame = session.frame(&Lens::BARE);
-        let (_, annotations) = session.illustrate(&frame);
-        let story = Story::of(&annotations);
+        let mut frame = session.frame(&Lens::BARE);
+        session.illustrate(&mut frame);
+        let story = Story::of(&frame);
         let columns = Columns::around(&ordered, step, 900.0);
         let page = RunPage::new(meta, &frame, &story, &ordered, columns, (900.0, 500.0), false);
         let content = session.space_time(Time(0), frame.now, 100);
@@ -194,7 +197,7 @@ fn a_message_has_the_colour_of_its_value_in_the_page_and_in_the_strip() {
         for (flight, look) in frame
             .flights
             .iter()
-            .zip(&annotations.message_looks)
+            .map(|flight| (flight, &flight.look))
             .filter(|(flight, _)| flight.sent_step == step)
         {
             let color = look.unwrap().tone.map_or(Color::Ink2, Color::from);
@@ -217,10 +220,10 @@ fn a_message_has_the_colour_of_its_value_in_the_page_and_in_the_strip() {
 #[test]
 fn a_lane_has_the_nickname_and_the_legend_explains_the_colours() {
     let mut session = played("paxos", "twin-forget-promise");
-    let frame = session.frame(&Lens::BARE);
-    let (_, mut topology) = session.illustrate(&frame);
-    topology.cards[0].nickname = "Alice".into();
-    let annotations = Annotations { story: Story::of(&topology), ..Annotations::default() };
+    let mut frame = session.frame(&Lens::BARE);
+    session.illustrate(&mut frame);
+    frame.card_mut(NodeId(0)).nickname = "Alice".into();
+    let annotations = Annotations { story: Story::of(&frame), ..Annotations::default() };
     let shown = words(&handout(&mut session, (0, 34), &annotations, 34));
     assert!(shown.contains(&format!("{} Alice", frame.nodes[0].name)), "{shown:?}");
     let ordered = Ordered::new(session.excerpt(0, 34), frame.nodes.len(), Stamps::None);

@@ -87,12 +87,12 @@ fn a_laptop_has_room_for_a_ring_beside_its_table_but_not_for_two_long_tables() {
 /// `figures.rs` runs this check at the end of every scenario.
 pub(crate) fn desktop_faults(scenario: &str, session: &mut Session) -> Vec<String> {
     let mut found = vec![];
-    let frame = &session.frame(&Lens::default());
-    let (figures, annotations) = session.illustrate(frame);
+    let frame = &mut session.frame(&Lens::default());
+    let figures = session.illustrate(frame);
     if figures.is_empty() {
         return found;
     }
-    let division = Division::choose(annotations.topology_place, frame.nodes.len(), &figures);
+    let division = Division::choose(frame.annotations.topology_place, frame.nodes.len(), &figures);
     let (width, height) = desktop_room(division);
     let room = Canvas { width, height, meta: session.meta(), frame };
     let mut arrangement = Arrangement::new(&figures, &room);

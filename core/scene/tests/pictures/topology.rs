@@ -22,13 +22,13 @@ fn options(frame: &Frame, (width, height): (f64, f64)) -> Still<'static> {
 
 /// Draws the present step, a fraction of the way to the next.
 fn draw(session: &mut Session, size: (f64, f64), placement: Placement, fraction: f64) -> Picture {
-    let frame = session.frame(&Lens::default());
+    let mut frame = session.frame(&Lens::default());
+    session.illustrate(&mut frame);
     let [now, next] = [frame.now, frame.next_at.unwrap_or(frame.now)].map(|time| time.us() as f64);
     let marked = &concerned_nodes(&session.findings(), &frame);
     still(
         session.meta(),
         &frame,
-        &session.illustrate(&frame).1,
         &Still { placement, now_us: now + (next - now) * fraction, marked, ..options(&frame, size) },
     )
 }
@@ -215,8 +215,9 @@ fn nodes_have_the_same_colour_only_if_they_hold_the_same_value() {
         let mut session = entry.scenario(scenario.id).unwrap().session;
         session.seek(session.frame(&Lens::BARE).head);
         let cards = with_class(&draw(&mut session, FULL, Placement::Ring, 0.0).shapes, "node-card");
-        let frame = session.frame(&Lens::BARE);
-        for ((node, content), card) in frame.nodes.iter().zip(session.illustrate(&frame).1.cards).zip(cards) {
+        let mut frame = session.frame(&Lens::BARE);
+        session.illustrate(&mut frame);
+        for ((node, content), card) in frame.nodes.iter().zip(frame.cards()).zip(cards) {
             let value = ["apple", "banana"].iter().position(|value| content.value.contains(value));
             if let Some(value) = value.filter(|_| node.view.role != "crashed") {
                 fills[value].push(card.style.fill);
@@ -280,12 +281,7 @@ fn clusters_of_any_size_can_be_read() {
 fn the_legend_of_a_large_cluster_counts_the_nodes_by_role() {
     let session = open(&Recipe { params: vec![("n".into(), 1_000)], ..Recipe::new("gossip") }).unwrap();
     let frame = session.frame(&Lens::BARE);
-    let picture = still(
-        session.meta(),
-        &frame,
-        &Default::default(),
-        &Still { marked: &[NodeId(7)], ..options(&frame, FULL) },
-    );
+    let picture = still(session.meta(), &frame, &Still { marked: &[NodeId(7)], ..options(&frame, FULL) });
     let labels: Vec<&str> = texts(&picture).iter().map(|(text, _)| text.content.as_str()).collect();
     assert_eq!(labels, ["1 infected", "999 susceptible", "involved in what went wrong"]);
 }
@@ -359,8 +355,9 @@ fn a_label_stays_on_its_side_of_a_partition() {
 fn only_nodes_with_the_latest_update_are_filled() {
     let mut session = scenario_at("gossip", Some("twin-take-older"), 14);
     let shapes = with_class(&draw(&mut session, FULL, Placement::Ring, 0.0).shapes, "node-card");
-    let frame = session.frame(&Lens::BARE);
-    let cards = session.illustrate(&frame).1.cards;
+    let mut frame = session.frame(&Lens::BARE);
+    session.illustrate(&mut frame);
+    let cards = Vec::from_iter(frame.cards());
     assert!(cards.iter().any(|card| card.role == "out of date"));
     for (card, shape) in cards.iter().zip(shapes) {
         assert_eq!(shape.style.fill == Some((Color::ToneA, 1.0)), card.role == "infected", "{}", card.role);
@@ -399,16 +396,16 @@ fn a_message_has_the_colour_of_its_value_or_a_neutral_colour() {
 #[test]
 fn a_nickname_a_stack_and_an_unsimulated_part_are_drawn_and_byzantine_displaces_nothing() {
     let mut session = scenario_at("ping-pong", None, 0);
-    let frame = session.frame(&Lens::BARE);
-    let mut all = session.illustrate(&frame).1;
-    all.unsimulated = Some(UnsimulatedPart::new("time masters".into(), vec![NodeId(0)]));
-    let card = all.card(NodeId(0));
+    let mut frame = session.frame(&Lens::BARE);
+    session.illustrate(&mut frame);
+    frame.annotations.unsimulated = Some(UnsimulatedPart::new("time masters".into(), vec![NodeId(0)]));
+    let card = frame.card_mut(NodeId(0));
     card.nickname = "Alice".into();
     card.replicas = 3;
     card.is_byzantine = true;
     card.role = "attacker".into();
     card.value = "a share of the mining power that needs two rows".into();
-    let picture = still(session.meta(), &frame, &all, &options(&frame, FULL));
+    let picture = still(session.meta(), &frame, &options(&frame, FULL));
     assert_eq!(words(&picture, "node-name")[0], format!("{} Alice", frame.nodes[0].name));
     assert_eq!(with_class(&picture.shapes, "replica").len(), 2);
     assert_eq!(words(&picture, "unsimulated"), ["time masters"]);
@@ -420,9 +417,9 @@ fn each_running_server_of_raft_shows_its_timer_and_a_heartbeat_refills_it() {
     let mut session = scenario_at("raft", Some("first-election"), 0);
     let mut bars = |line: &str| {
         playground_engine::script::play_on(&mut session, line).unwrap();
-        let frame = session.frame(&Lens::default());
-        let (_, annotations) = session.illustrate(&frame);
-        let picture = still(session.meta(), &frame, &annotations, &options(&frame, FULL));
+        let mut frame = session.frame(&Lens::default());
+        session.illustrate(&mut frame);
+        let picture = still(session.meta(), &frame, &options(&frame, FULL));
         let width = |bar: Shape| if let Form::Rect(area, _) = bar.form { area.w } else { panic!("{bar:?}") };
         Vec::from_iter(with_class(&picture.shapes, "timer-bar").into_iter().map(width))
     };
@@ -437,11 +434,11 @@ fn each_running_server_of_raft_shows_its_timer_and_a_heartbeat_refills_it() {
 #[test]
 fn no_miner_has_a_countdown_to_its_next_block() {
     let mut session = scenario_at("nakamoto", Some("fork"), 20);
-    let frame = session.frame(&Lens::default());
-    let (_, mut annotations) = session.illustrate(&frame);
+    let mut frame = session.frame(&Lens::default());
+    session.illustrate(&mut frame);
     let has_countdown = [true, false].map(|keeps_hiding| {
-        annotations.cards.iter_mut().for_each(|card| card.hides_timers &= keeps_hiding);
-        let picture = still(session.meta(), &frame, &annotations, &options(&frame, FULL));
+        frame.cards_mut().for_each(|card| card.hides_timers &= keeps_hiding);
+        let picture = still(session.meta(), &frame, &options(&frame, FULL));
         format!("{picture:?}").contains("\"mine\"")
     });
     assert_eq!(has_countdown, [false, true]);
@@ -450,12 +447,12 @@ fn no_miner_has_a_countdown_to_its_next_block() {
 #[test]
 fn the_accessible_name_of_a_built_in_program_has_the_words_of_its_card() {
     let mut session = scenario_at("cache-leases", None, 0);
-    let frame = session.frame(&Lens::default());
-    let (_, mut annotations) = session.illustrate(&frame);
-    annotations.cards[0] = playground_core::view::NodeCard::new("store");
-    annotations.cards[0].value = "value 1".into();
+    let mut frame = session.frame(&Lens::default());
+    session.illustrate(&mut frame);
+    *frame.card_mut(NodeId(0)) = playground_core::view::NodeCard::new("store");
+    frame.card_mut(NodeId(0)).value = "value 1".into();
     let node = &frame.nodes[0];
-    let label = playground_scene::topology::describe_node(session.meta(), node, &annotations);
+    let label = playground_scene::topology::describe_node(session.meta(), node, &frame.annotations);
     assert_eq!(label, format!("{}, store, value 1", node.name));
 }
 

@@ -55,13 +55,13 @@ fn first_contradiction(session: &mut Session, chance: &mut Chance) -> Option<Str
         let command = random_command(chance, session.meta(), &session.frame(&Lens::BARE));
         session.command(command).ok();
         for _ in 0..STEPS {
-            let frame = session.frame(&Lens::BARE);
-            let (figures, annotations) = session.illustrate(&frame);
-            let found = screens.contradictions(session, &frame, &figures, &annotations);
+            let mut frame = session.frame(&Lens::BARE);
+            let figures = session.illustrate(&mut frame);
+            let found = screens.contradictions(session, &frame, &figures);
             if !found.is_empty() {
                 return Some(format!(
                     "about “{}”, but: {}",
-                    annotations.subject.say(frame.roster()),
+                    frame.annotations.subject.say(frame.roster()),
                     found.join("; ")
                 ));
             }

@@ -54,9 +54,12 @@ fn versions_are_shown_where_they_decide() {
         after.conclusion,
         "r2 has gone back to an older version of ada: from coffee, version 2.r2, to tea, version 1.r1."
     );
-    let annotations = super::annotations_at("anti-entropy", "twin-first-wins", 14);
-    assert_eq!(annotations.cards[1].epoch.as_ref().unwrap().text, "version 1.r1");
-    assert_eq!(annotations.message_labels, ["ada: coffee v2.r2"]);
+    let frame = super::frame_at("anti-entropy", "twin-first-wins", 14);
+    assert_eq!(frame.nodes[1].card().epoch.as_ref().unwrap().text, "version 1.r1");
+    assert_eq!(
+        Vec::from_iter(frame.flights.iter().filter_map(|flight| flight.label.as_deref())),
+        ["ada: coffee v2.r2"]
+    );
 }
 
 #[test]

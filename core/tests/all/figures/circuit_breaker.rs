@@ -1,6 +1,6 @@
 //! The figures of the circuit breaker: its states, and the server's load.
 
-use super::{annotations_at, figures_at};
+use super::{cards_at, figures_at};
 use crate::support::play_to_end;
 
 #[test]
@@ -35,7 +35,7 @@ fn open_breakers_block_calls_to_a_server_that_has_recovered() {
 
 #[test]
 fn an_open_breaker_is_no_candidate_and_counts_nothing() {
-    let card = &annotations_at("circuit-breaker", "trials", 130).cards[1];
+    let card = &cards_at("circuit-breaker", "trials", 130)[1];
     assert_eq!(
         (&*card.epoch.as_ref().unwrap().text, card.rank, card.counters.len()),
         ("breaker open", playground_core::view::Rank::Plain, 0)

@@ -1,6 +1,6 @@
 //! The figure of `clock-sync`.
 
-use super::{annotations_at, figures_at};
+use super::{cards_at, figures_at};
 use playground_core::view::figure::FigureBody;
 
 #[test]
@@ -70,15 +70,15 @@ fn slow_samples_pull_the_mean_away_from_the_true_offset() {
 
 #[test]
 fn cards_show_each_error_and_the_samples_of_an_open_round() {
-    let cards = annotations_at("clock-sync", "falseticker", 17).cards;
+    let cards = cards_at("clock-sync", "falseticker", 17);
     assert_eq!([0, 1, 2].map(|at| &cards[at].value), ["250 ms ahead", "400 ms ahead", "on true time"]);
     assert_eq!(cards[0].counters[0].to_string(), "samples 7 of 8");
-    assert_eq!(annotations_at("clock-sync", "falseticker", 18).cards[0].counters, []);
+    assert_eq!(cards_at("clock-sync", "falseticker", 18)[0].counters, []);
 }
 
 #[test]
 fn a_card_says_that_its_clock_slews() {
-    assert_eq!(super::annotations_at("clock-sync", "one-asks", 8).cards[0].role, "slows its clock");
+    assert_eq!(super::cards_at("clock-sync", "one-asks", 8)[0].role, "slows its clock");
 }
 
 #[test]

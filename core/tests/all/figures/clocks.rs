@@ -1,6 +1,6 @@
 //! The figure of `clocks`.
 
-use super::{annotations_at, figures_at};
+use super::{cards_at, figures_at, frame_at};
 
 #[test]
 fn each_event_has_its_stamps_and_the_early_answer_is_buffered() {
@@ -40,9 +40,12 @@ fn a_post_that_is_delivered_too_early_is_reported() {
 
 #[test]
 fn a_card_shows_the_vector_or_the_buffered_post() {
-    let annotations = annotations_at("clocks", "answer-first", 7);
-    assert_eq!([1, 2].map(|at| &annotations.cards[at].value), ["vector [1,2,0]", "buffers “yes”"]);
-    assert_eq!(annotations.message_labels, ["post “lunch?”"]);
+    let frame = frame_at("clocks", "answer-first", 7);
+    assert_eq!([1, 2].map(|at| &frame.nodes[at].card().value), ["vector [1,2,0]", "buffers “yes”"]);
+    assert_eq!(
+        Vec::from_iter(frame.flights.iter().filter_map(|flight| flight.label.as_deref())),
+        ["post “lunch?”"]
+    );
 }
 
 #[test]
@@ -53,7 +56,7 @@ fn hybrid_time_that_is_ahead_stands_beside_the_clock() {
 
 #[test]
 fn a_missing_entry_is_a_dash_where_it_does_not_mean_zero() {
-    assert_eq!(annotations_at("clocks", "twin-missing-is-more", 3).cards[0].value, "vector [2,–,–]");
+    assert_eq!(cards_at("clocks", "twin-missing-is-more", 3)[0].value, "vector [2,–,–]");
     assert_eq!(
         figures_at("clocks", "twin-missing-is-more", 3)[0].conclusion,
         "[2,–,–] at p1 and [1,1,–] at p2 are concurrent: no chain of messages connects them."

@@ -1,6 +1,6 @@
 //! A count in a figure's conclusion is a count of what the screen draws.
 
-use playground_core::view::Annotations;
+use playground_core::view::Frame;
 use playground_core::view::figure::grid::{Grid, GridCell};
 use playground_core::view::figure::intervals::{Bar, BarKind, Intervals};
 use playground_core::view::figure::sequence::{Band, Fault, Row, Sequence, Tally};
@@ -20,8 +20,8 @@ pub(super) const fn sets_of(figure: &Figure) -> Option<&Sets> {
 }
 
 /// Each `k of n` in a conclusion can be counted in a figure, or stands on a node's card. A warning may count what happened earlier.
-pub(super) fn count_without_cells(figures: &[Figure], annotations: &Annotations) -> Option<String> {
-    let counters = annotations.cards.iter().flat_map(|card| &card.counters);
+pub(super) fn count_without_cells(frame: &Frame, figures: &[Figure]) -> Option<String> {
+    let counters = frame.cards().flat_map(|card| &card.counters);
     let mut drawn = Vec::from_iter(counters.map(|counter| (counter.count, counter.needed)));
     drawn.extend(figures.iter().flat_map(drawn_shares));
     figures.iter().filter(|figure| !figure.is_harmful).find_map(|figure| {

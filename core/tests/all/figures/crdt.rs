@@ -1,6 +1,6 @@
 //! The figure of `crdt`.
 
-use super::{annotations_at, figures_at};
+use super::{cards_at, figures_at};
 use crate::support::play_to_end;
 use playground_core::id::NodeId;
 use playground_core::view::StepSubject;
@@ -57,7 +57,7 @@ fn replicas_that_converge_on_a_removed_element_get_a_warning() {
 fn a_held_back_operation_is_shown_while_it_waits_and_when_it_is_applied() {
     let [waiting, applied] = [6, 10].map(|step| figures_at("crdt", "operations", step)[0].body.describe());
     assert_eq!(waiting[11], "Hold-back queue: remove milk (from r2; too early)");
-    assert_eq!(annotations_at("crdt", "operations", 6).cards[2].role, "1 held back");
+    assert_eq!(cards_at("crdt", "operations", 6)[2].role, "1 held back");
     assert_eq!(applied[8], "r3, converged: {}. Applied “add milk”, then the held-back “remove milk”");
     assert_eq!(applied[11], "Hold-back queue: remove milk (from r2; now applied)");
 }
@@ -72,7 +72,7 @@ fn only_the_latest_change_has_a_colour() {
 
 #[test]
 fn a_card_says_what_its_value_is() {
-    let value = |(scenario, step)| annotations_at("crdt", scenario, step).cards.remove(0).value;
+    let value = |(scenario, step)| cards_at("crdt", scenario, step).remove(0).value;
     assert_eq!(
         [("shopping-list", 16), ("last-writer", 8), ("twin-add-up", 1)].map(value),
         ["set: bread, tea", "value: jam", "count: 1"]

@@ -1,6 +1,6 @@
 //! The figure of `failure-detector`.
 
-use super::{annotations_at, figures_at};
+use super::{cards_at, figures_at};
 
 #[test]
 fn a_pause_and_a_crash_are_both_suspected_and_only_one_rightly() {
@@ -25,12 +25,12 @@ fn suspecting_a_node_that_did_crash_is_no_harm() {
 
 #[test]
 fn a_card_names_its_suspects() {
-    assert_eq!(annotations_at("failure-detector", "slow-or-dead", 712).cards[0].value, "suspects n2, n3");
+    assert_eq!(cards_at("failure-detector", "slow-or-dead", 712)[0].value, "suspects n2, n3");
 }
 
 #[test]
 fn a_card_shows_a_stored_value_with_its_key() {
-    assert_eq!(annotations_at("failure-detector", "short-crash", 145).cards[0].value, "grace = water");
+    assert_eq!(cards_at("failure-detector", "short-crash", 145)[0].value, "grace = water");
 }
 
 #[test]

@@ -15,9 +15,9 @@ fn the_roles_with_the_update_are_named_like_their_marks() {
 
 #[test]
 fn a_node_with_an_older_version_is_out_of_date() {
-    let cards = super::annotations_at("gossip", "twin-take-older", 14).cards;
+    let cards = super::cards_at("gossip", "twin-take-older", 14);
     assert_eq!([&cards[0].role, &cards[1].role], ["infected", "out of date"]);
-    assert_eq!(super::annotations_at("gossip", "twin-take-older", 16).cards[0].role, "out of date");
+    assert_eq!(super::cards_at("gossip", "twin-take-older", 16)[0].role, "out of date");
 }
 
 #[test]

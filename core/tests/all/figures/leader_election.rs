@@ -1,6 +1,6 @@
 //! The figure of `leader-election`.
 
-use super::{annotations_at, figures_at};
+use super::{cards_at, figures_at, frame_at};
 use crate::support::play_to_end;
 
 #[test]
@@ -46,7 +46,7 @@ fn the_bully_algorithm_has_two_leaders_during_a_partition() {
 
 #[test]
 fn the_leader_with_the_slow_clock_has_the_old_lease() {
-    let cards = annotations_at("leader-election", "slow-clock", 17).cards;
+    let cards = cards_at("leader-election", "slow-clock", 17);
     assert_eq!(
         [0, 1, 2].map(|at| cards[at].epoch.as_ref().map(|it| it.is_old)),
         [Some(true), Some(false), None]
@@ -58,8 +58,12 @@ fn the_leader_with_the_slow_clock_has_the_old_lease() {
 
 #[test]
 fn a_ring_links_each_node_to_its_successor() {
-    let links: Vec<_> =
-        annotations_at("leader-election", "ring", 0).links.iter().map(|(from, to)| (from.0, to.0)).collect();
+    let links: Vec<_> = frame_at("leader-election", "ring", 0)
+        .annotations
+        .links
+        .iter()
+        .map(|(from, to)| (from.0, to.0))
+        .collect();
     assert_eq!(links, [(0, 1), (1, 2), (2, 3), (3, 4), (4, 0)]);
 }
 

@@ -1,6 +1,6 @@
 //! The figure of `lock`.
 
-use super::{annotations_at, figures_at};
+use super::{cards_at, figures_at};
 
 #[test]
 fn a_stale_write_is_shown_as_rejected_beside_both_leases() {
@@ -65,7 +65,7 @@ fn a_deadlock_is_drawn_as_a_cycle() {
 
 #[test]
 fn a_client_that_has_outlived_its_lease_has_an_old_token() {
-    let cards = annotations_at("lock", "late-writer", 29).cards;
+    let cards = cards_at("lock", "late-writer", 29);
     let tokens: Vec<_> =
         cards.iter().filter_map(|card| card.epoch.as_ref()).map(|it| (&*it.text, it.is_old)).collect();
     assert_eq!(tokens, [("token 1", true), ("token 2", false)]);
@@ -116,7 +116,7 @@ fn a_majority_of_grants_is_not_known_before_the_grants_arrive() {
 
 #[test]
 fn a_card_shows_no_single_token_for_two_locks() {
-    let cards = annotations_at("lock", "deadlock", 16).cards;
+    let cards = cards_at("lock", "deadlock", 16);
     assert_eq!(cards[0].role, "holds x and y");
     assert!(cards[0].epoch.is_none());
 }

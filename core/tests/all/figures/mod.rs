@@ -34,7 +34,7 @@ use playground_core::recipe::Recipe;
 use playground_core::registry::Entry;
 use playground_core::session::Session;
 use playground_core::view::figure::{Figure, FigureBody};
-use playground_core::view::{Annotations, Lens};
+use playground_core::view::{Frame, Lens, NodeCard};
 
 /// Returns the figures of a scenario at a step.
 fn figures_at(slug: &str, scenario: &str, step: u64) -> Vec<Figure> {
@@ -43,13 +43,19 @@ fn figures_at(slug: &str, scenario: &str, step: u64) -> Vec<Figure> {
     session.figures()
 }
 
-/// Returns the annotations of a scenario at a step.
-fn annotations_at(slug: &str, scenario: &str, step: u64) -> Annotations {
+/// Returns the cards of a scenario's nodes at a step.
+fn cards_at(slug: &str, scenario: &str, step: u64) -> Vec<NodeCard> {
+    frame_at(slug, scenario, step).cards().cloned().collect()
+}
+
+/// Returns the annotated frame of a scenario at a step.
+fn frame_at(slug: &str, scenario: &str, step: u64) -> Frame {
     let entry = all_systems().find(|entry| entry.meta.slug == slug).unwrap();
     let mut session = entry.scenario(scenario).unwrap().session;
     assert_eq!(session.seek(step), step);
-    let frame = session.frame(&Lens::BARE);
-    session.illustrate(&frame).1
+    let mut frame = session.frame(&Lens::BARE);
+    session.illustrate(&mut frame);
+    frame
 }
 
 /// Returns up to eight steps spread over a run, with its first and last.
@@ -65,10 +71,10 @@ pub(crate) fn are_the_same_however_a_step_is_reached(entry: &Entry, session: &mu
     let mut draw = |step: &u64| {
         session.seek(*step);
         let fingerprint = session.fingerprint();
-        let frame = session.frame(&Lens::BARE);
-        let figures = session.illustrate(&frame);
+        let mut frame = session.frame(&Lens::BARE);
+        let figures = session.illustrate(&mut frame);
         assert_eq!(session.fingerprint(), fingerprint, "{name}@{step}");
-        figures
+        (figures, (frame.annotations, frame.nodes, frame.flights))
     };
     let forward: Vec<_> = steps.iter().map(&mut draw).collect();
     for (step, expected) in steps.iter().zip(&forward).rev() {
@@ -132,8 +138,8 @@ fn figures_survive_random_faults_and_extreme_parameters() {
                 let command = random_command(&mut chance, entry.meta, &session.frame(&Lens::BARE));
                 // A refused command changes nothing, which is a case too.
                 session.command(command).ok();
-                let frame = session.frame(&Lens::BARE);
-                let (figures, _) = session.illustrate(&frame);
+                let mut frame = session.frame(&Lens::BARE);
+                let figures = session.illustrate(&mut frame);
                 assert_eq!(figures.len(), count, "{recipe:?}");
                 for figure in figures {
                     // There is no tree if all lieutenants are traitors, no graph before a transaction has read, and no event at first.

@@ -54,13 +54,13 @@ fn the_tour_shows_phase_1_while_it_speaks_of_it() {
 
 #[test]
 fn a_reply_to_a_client_highlights_no_other_commands_slot() {
-    let annotations = super::annotations_at("multi-paxos", "half-finished-slots", 49);
-    assert_eq!((annotations.subject.is_empty(), annotations.phases), (true, None));
+    let frame = super::frame_at("multi-paxos", "half-finished-slots", 49);
+    assert_eq!((frame.annotations.subject.is_empty(), frame.annotations.phases), (true, None));
 }
 
 #[test]
 fn a_skipped_phase_is_not_shown_as_completed() {
-    assert_eq!(super::annotations_at("multi-paxos", "twin-skip-phase-1", 11).phases, None);
+    assert_eq!(super::frame_at("multi-paxos", "twin-skip-phase-1", 11).annotations.phases, None);
 }
 
 #[test]
@@ -72,21 +72,21 @@ fn the_legend_has_no_grey_key_while_only_empty_slots_are_grey() {
 
 #[test]
 fn the_result_of_an_addition_does_not_read_as_an_equation() {
-    let cards = super::annotations_at("multi-paxos", "twin-skip-phase-1", 33).cards;
+    let cards = super::cards_at("multi-paxos", "twin-skip-phase-1", 33);
     assert!(cards.iter().any(|card| card.value == "add 2 → 2"));
 }
 
 #[test]
 fn the_strip_shows_the_slot_of_a_lost_message() {
-    let annotations = super::annotations_at("multi-paxos", "half-finished-slots", 31);
-    assert_eq!(annotations.phases.unwrap().title, "slot 2");
+    let frame = super::frame_at("multi-paxos", "half-finished-slots", 31);
+    assert_eq!(frame.annotations.phases.unwrap().title, "slot 2");
 }
 
 #[test]
 fn the_card_and_the_strip_say_that_a_leader_is_pre_empted() {
-    let annotations = super::annotations_at("multi-paxos", "partitioned-leader", 158);
-    assert_eq!(annotations.cards[0].role, "old leader");
-    assert_eq!(annotations.phases.unwrap().title, "ballot 1 (pre-empted)");
+    let frame = super::frame_at("multi-paxos", "partitioned-leader", 158);
+    assert_eq!(frame.nodes[0].card().role, "old leader");
+    assert_eq!(frame.annotations.phases.unwrap().title, "ballot 1 (pre-empted)");
 }
 
 #[test]

@@ -4,7 +4,7 @@ use super::counts::sets_of;
 use playground_core::session::Session;
 use playground_core::view::figure::Figure;
 use playground_core::view::figure::sets::{Set, Sets};
-use playground_core::view::{Annotations, Counter, Frame, OperationView};
+use playground_core::view::{Counter, Frame, OperationView};
 
 /// Returns whether `text` has `name` as a word.
 fn names(text: &str, name: &str) -> bool {
@@ -12,18 +12,14 @@ fn names(text: &str, name: &str) -> bool {
 }
 
 /// The quorum that a client's card is counting is a set of the figure, unless the figure's remark or an arrow names the client.
-pub(super) fn running_quorum_left_out(
-    frame: &Frame,
-    figure: &Figure,
-    annotations: &Annotations,
-) -> Option<String> {
+pub(super) fn running_quorum_left_out(frame: &Frame, figure: &Figure) -> Option<String> {
     let sets = sets_of(figure)?;
     let mut notes = vec![&sets.rule.remark];
     notes.extend(sets.transfers.iter().map(|transfer| &transfer.label));
     let draws = |set: &Set, counter: &Counter| {
         set.members.len() == counter.count && counter.voters.iter().all(|voter| set.contains(voter.index()))
     };
-    frame.nodes.iter().zip(&annotations.cards).find_map(|(node, card)| {
+    frame.nodes.iter().zip(frame.cards()).find_map(|(node, card)| {
         let counter = card.counters.iter().find(|counter| counter.count < counter.needed)?;
         let is_drawn = sets.sets.iter().any(|set| names(&set.purpose, &node.name) && draws(set, counter));
         (!is_drawn && !notes.iter().any(|note| names(note, &node.name)))

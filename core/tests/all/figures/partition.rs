@@ -53,7 +53,7 @@ fn a_write_is_accepted_before_its_client_has_the_reply() {
     let figure = &figures_at("partition", "twin-half", 116)[0];
     assert_eq!(figure.body.describe()[1], "Writes: pizza (from c1; accepted, lost, reply on its way)");
     assert!(figure.is_harmful);
-    assert_eq!(super::annotations_at("partition", "twin-half", 116).cards[4].value, "writing pizza…");
+    assert_eq!(super::cards_at("partition", "twin-half", 116)[4].value, "writing pizza…");
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn a_write_stands_out_while_the_sentence_names_it() {
     let [asked, accepted] = [114, 120].map(|step| sides_at("one-way", step)[1].rows[0].items[0].clone());
     assert_eq!((asked.look, &*asked.remark, accepted.look), (Look::Arrived, "pending", Look::Arrived));
     assert_eq!(sides_at("majority", 261)[1].rows[0].items[0].look, Look::Good);
-    assert_eq!(super::annotations_at("partition", "one-way", 120).cards[1].value, "lunch: sushi");
+    assert_eq!(super::cards_at("partition", "one-way", 120)[1].value, "lunch: sushi");
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn a_value_that_its_server_still_holds_is_overwritten_only_elsewhere() {
 
 #[test]
 fn an_epoch_without_a_tie_is_a_plain_number() {
-    let cards = super::annotations_at("partition", "local-writes", 34).cards;
+    let cards = super::cards_at("partition", "local-writes", 34);
     assert_eq!(cards[1].epoch.as_ref().unwrap().text, "epoch 1");
 }
 

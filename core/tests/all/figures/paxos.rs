@@ -122,7 +122,7 @@ fn the_two_uses_of_a_ballot_have_separate_rows_and_phases() {
         ballot 1.p1 (phase 2, apple): a1 apple (accepted); 1 accepted (2 needed)
         ballot 1.p1 (phase 1 again): a3 promised; 1 promised (p1 has 0 of 2)"#]]
     .assert_eq(&figures_at("paxos", "twin-forget-round", 19)[0].body.describe().join("\n"));
-    let track = super::annotations_at("paxos", "twin-forget-round", 17).phases.unwrap();
+    let track = super::frame_at("paxos", "twin-forget-round", 17).annotations.phases.unwrap();
     assert_eq!((&*track.title, track.current), ("ballot 1.p1 (reused)", Some(0)));
     assert_eq!(
         figures_at("paxos", "twin-forget-round", 30)[0].conclusion,
@@ -132,12 +132,13 @@ fn the_two_uses_of_a_ballot_have_separate_rows_and_phases() {
 
 #[test]
 fn a_card_names_the_ballot_of_an_acceptance_below_the_promise() {
-    let cards = super::annotations_at("paxos", "rediscovered", 20).cards;
+    let cards = super::cards_at("paxos", "rediscovered", 20);
     assert_eq!([&*cards[2].value, &*cards[3].value], ["apple in 1.p1", "accepted apple"]);
 }
 
 #[test]
 fn the_strip_says_that_a_ballot_is_no_longer_under_way() {
-    let title = |step| super::annotations_at("paxos", "accepted-not-chosen", step).phases.unwrap().title;
+    let title =
+        |step| super::frame_at("paxos", "accepted-not-chosen", step).annotations.phases.unwrap().title;
     assert_eq!([10, 11].map(title), ["ballot 1.p1", "ballot 1.p1 (abandoned)"]);
 }

@@ -1,6 +1,6 @@
 //! The figure of `pbft`.
 
-use super::{annotations_at, figures_at};
+use super::{figures_at, frame_at};
 use crate::support::{open_with, scenario_at_end};
 use all_systems::open;
 use expect_test::expect;
@@ -22,10 +22,10 @@ fn bands(figure: &Figure) -> Vec<&'static str> {
 
 /// Describes `step` of `scenario` as text: the current protocol phase, then one line per node with its role, view, value and vote counts.
 fn cards(scenario: &str, step: u64) -> String {
-    let annotations = annotations_at("pbft", scenario, step);
-    let track = annotations.phases.unwrap();
+    let frame = frame_at("pbft", scenario, step);
+    let track = frame.annotations.phases.as_ref().unwrap();
     let mut lines = vec![format!("{}: {}", track.title, track.phases[track.current.unwrap()])];
-    for card in annotations.cards {
+    for card in frame.cards().cloned() {
         let epoch = card.epoch.map(|epoch| epoch.text + if epoch.is_old { " (old)" } else { "" });
         let parts = [card.role].into_iter().chain(epoch).chain([card.value]);
         lines.push(parts.chain(card.counters.iter().map(ToString::to_string)).collect::<Vec<_>>().join(", "));
@@ -237,11 +237,11 @@ fn the_figure_follows_a_request_that_the_primary_renumbered() {
     let mut session = open_with("pbft", &[]);
     playground_core::script::play_on(&mut session, "n1 now equivocates\nc1 puts x 5\nuntil n2 -> n3 Commit")
         .unwrap();
-    let frame = session.frame(&Lens::BARE);
-    let (figures, annotations) = session.illustrate(&frame);
+    let mut frame = session.frame(&Lens::BARE);
+    let figures = session.illustrate(&mut frame);
     assert_eq!(figures[0].title, "Sequence number 2 (n = 4, f = 1)");
     assert_eq!(figures[0].describe()[2], "n2: backup, prepared x ← 5.");
-    assert_eq!(annotations.cards[1].counters[0].to_string(), "prepares 2 of 2");
+    assert_eq!(frame.nodes[1].card().counters[0].to_string(), "prepares 2 of 2");
 }
 
 #[test]
@@ -282,10 +282,10 @@ fn a_repaired_replica_is_marked_on_its_card_as_on_its_lane() {
     let session = &mut entry.scenario("forged-signatures").unwrap().session;
     session.seek(28);
     playground_core::script::play_on(session, "n1 now honest").unwrap();
-    let frame = session.frame(&playground_core::view::Lens::BARE);
-    let (figures, annotations) = session.illustrate(&frame);
-    assert_eq!(annotations.cards[0].role, "was Byzantine");
-    let found = super::screen::ScreenCheck::default().contradictions(session, &frame, &figures, &annotations);
+    let mut frame = session.frame(&playground_core::view::Lens::BARE);
+    let figures = session.illustrate(&mut frame);
+    assert_eq!(frame.nodes[0].card().role, "was Byzantine");
+    let found = super::screen::ScreenCheck::default().contradictions(session, &frame, &figures);
     assert_eq!(found, [""; 0]);
 }
 

@@ -92,13 +92,17 @@ fn a_primary_that_does_not_know_of_its_view_is_not_said_to_serve() {
 
 #[test]
 fn the_strip_says_that_a_view_is_being_replaced() {
-    assert_eq!(super::annotations_at("primary-backup", "lag", 270).phases.unwrap().title, "view 2 (ending)");
+    assert_eq!(
+        super::frame_at("primary-backup", "lag", 270).annotations.phases.unwrap().title,
+        "view 2 (ending)"
+    );
 }
 
 #[test]
 fn the_strip_says_that_a_view_is_forming_or_that_its_primary_is_down() {
-    let title =
-        |(scenario, step)| super::annotations_at("primary-backup", scenario, step).phases.unwrap().title;
+    let title = |(scenario, step)| {
+        super::frame_at("primary-backup", scenario, step).annotations.phases.unwrap().title
+    };
     assert_eq!(
         [("twin-any-backup", 37), ("last-one", 43)].map(title),
         ["view 2 (forming)", "view 2 (primary down)"]

@@ -1,6 +1,6 @@
 //! The figure of `quorum`.
 
-use super::annotations_at;
+use super::frame_at;
 use crate::support::{open_scenario, open_with};
 use playground_core::script::play_on;
 use playground_core::view::figure::Figure;
@@ -117,8 +117,8 @@ fn the_formula_follows_a_client_that_changes_r() {
 #[test]
 fn an_abd_read_returns_only_after_its_write_back() {
     let c2 = |step| {
-        let annotations = annotations_at("quorum", "abd", step);
-        let (card, track) = (&annotations.cards[4], annotations.phases.unwrap());
+        let frame = frame_at("quorum", "abd", step);
+        let (card, track) = (frame.nodes[4].card(), frame.annotations.phases.as_ref().unwrap());
         format!(
             "{}, {}: {}, {}",
             track.title,

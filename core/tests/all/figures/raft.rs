@@ -1,6 +1,6 @@
 //! The figure and the cards of `raft`.
 
-use super::{annotations_at, figures_at};
+use super::{cards_at, figures_at, frame_at};
 use crate::support::{log, open_scenario, play_to_end};
 use expect_test::expect;
 use playground_core::view::Lens;
@@ -16,7 +16,7 @@ fn figure(scenario: &str, step: u64) -> String {
 
 /// Returns one line per node with the role, epoch, value and vote counts displayed for it at `step` of `scenario`.
 pub(super) fn cards(slug: &str, scenario: &str, step: u64) -> String {
-    let lines = annotations_at(slug, scenario, step).cards.into_iter().map(|card| {
+    let lines = cards_at(slug, scenario, step).into_iter().map(|card| {
         let epoch = card.epoch.map(|epoch| epoch.text + if epoch.is_old { " (old)" } else { "" });
         let mut parts = vec![card.role, epoch.unwrap_or_default(), card.value];
         parts.extend(card.counters.iter().map(ToString::to_string));
@@ -64,15 +64,15 @@ fn a_commit_that_a_removal_causes_is_counted_among_the_remaining_voters() {
         "protocol raft\nwith n 4, twin-early-change on\nfire n1 election timeout\nuntil n1 is leader\n\
          cut n1, n2 | others\nrun 100 ms\nn1 changes remove n4",
     );
-    let frame = session.frame(&Lens::default());
-    let (_, annotations) = session.illustrate(&frame);
-    assert_eq!(annotations.cards[0].counters[0].to_string(), "acks 2 of 2");
+    let mut frame = session.frame(&Lens::default());
+    session.illustrate(&mut frame);
+    assert_eq!(frame.nodes[0].card().counters[0].to_string(), "acks 2 of 2");
 }
 
 #[test]
 fn a_stale_entry_is_never_shown_as_committed() {
     let committed: Vec<_> = (0..=93)
-        .filter_map(|step| annotations_at("raft", "twin-stale-log", step).phases)
+        .filter_map(|step| frame_at("raft", "twin-stale-log", step).annotations.phases)
         .filter(|track| track.current == Some(2))
         .map(|track| track.title)
         .collect();
@@ -204,12 +204,12 @@ fn a_coloured_message_has_the_colour_of_its_senders_term() {
     let mut coloured = 0;
     for step in 1..=session.length() {
         session.seek(step);
-        let frame = session.frame(&Lens::BARE);
-        let (_, annotations) = session.illustrate(&frame);
-        for (flight, look) in frame.flights.iter().zip(&annotations.message_looks) {
-            if let Some(tone) = look.and_then(|look| look.tone).filter(|_| flight.sent_step == step) {
+        let mut frame = session.frame(&Lens::BARE);
+        session.illustrate(&mut frame);
+        for flight in &frame.flights {
+            if let Some(tone) = flight.look.and_then(|look| look.tone).filter(|_| flight.sent_step == step) {
                 assert_eq!(
-                    annotations.cards[flight.from.index()].epoch.as_ref().unwrap().tone,
+                    frame.nodes[flight.from.index()].card().epoch.as_ref().unwrap().tone,
                     Some(tone),
                     "@{step}"
                 );
@@ -242,9 +242,9 @@ fn the_phase_strip_does_not_return_to_an_election_that_was_won() {
         "protocol raft\nwith n 3\ncut n2 | others\nfire n1 election timeout\nfire n2 election timeout\n\
          until n1 is leader\ncrash n1",
     );
-    let frame = session.frame(&Lens::default());
-    let (_, annotations) = session.illustrate(&frame);
-    assert!(annotations.phases.is_none());
+    let mut frame = session.frame(&Lens::default());
+    session.illustrate(&mut frame);
+    assert!(frame.annotations.phases.is_none());
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The figures of retries: the queue, and load against goodput.
 
-use super::{annotations_at, figures_at};
+use super::{figures_at, frame_at};
 use crate::support::{open_scenario, play_to_end};
 use playground_core::view::Lens;
 
@@ -87,9 +87,12 @@ fn the_attempts_show_a_key_only_if_the_server_checks_keys() {
 
 #[test]
 fn a_retry_is_labelled_as_the_same_order() {
-    let annotations = annotations_at("retry", "lost-answer", 7);
-    assert_eq!(annotations.message_labels, ["order 1 again"]);
-    assert_eq!(annotations.cards[1].value, "attempt 2…");
+    let frame = frame_at("retry", "lost-answer", 7);
+    assert_eq!(
+        Vec::from_iter(frame.flights.iter().filter_map(|flight| flight.label.as_deref())),
+        ["order 1 again"]
+    );
+    assert_eq!(frame.nodes[1].card().value, "attempt 2…");
 }
 
 #[test]
@@ -106,8 +109,9 @@ fn a_client_backs_off_on_its_card_exactly_when_it_does_in_the_inspector() {
     let mut session = open_scenario("retry", "longer-waits");
     for step in 0..=275 {
         session.seek(step);
-        let frame = session.frame(&Lens::BARE);
-        for (node, card) in frame.nodes.iter().zip(session.illustrate(&frame).1.cards) {
+        let mut frame = session.frame(&Lens::BARE);
+        session.illustrate(&mut frame);
+        for (node, card) in frame.nodes.iter().zip(frame.cards()) {
             assert_eq!(
                 card.value.ends_with("backing off…"),
                 node.view.role == "backs off",

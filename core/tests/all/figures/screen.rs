@@ -7,7 +7,7 @@ use playground_core::protocol::{MessageKind, Meta, Tone};
 use playground_core::session::Session;
 use playground_core::view::figure::sequence::Fault;
 use playground_core::view::figure::{Figure, FigureBody};
-use playground_core::view::{Annotations, Frame, Loss, Status, StrokeEnd, main_reason};
+use playground_core::view::{Frame, Loss, Status, StrokeEnd, main_reason};
 use std::collections::BTreeMap;
 
 /// Checks the screens of consecutive steps.
@@ -24,24 +24,23 @@ impl ScreenCheck {
         session: &mut Session,
         frame: &Frame,
         figures: &[Figure],
-        annotations: &Annotations,
     ) -> Vec<String> {
-        let mut found = disagreements(frame, figures, annotations);
-        found.extend(self.renamed_message(frame, annotations));
-        found.extend(loss_without_its_cause(session, frame, annotations));
-        found.extend(fault_without_its_card(frame, figures, annotations));
+        let mut found = disagreements(frame, figures);
+        found.extend(self.renamed_message(frame));
+        found.extend(loss_without_its_cause(session, frame));
+        found.extend(fault_without_its_card(frame, figures));
         found.extend(step_told_as_code(frame));
-        found.extend(title_with_another_name(session, frame, annotations));
-        found.extend(color_with_two_meanings(session.meta(), frame, annotations));
+        found.extend(title_with_another_name(session, frame));
+        found.extend(color_with_two_meanings(session.meta(), frame));
         found.extend(warning_without_a_finding(session, figures));
         found.extend(outcome_about_unmarked_nodes(session, frame));
-        found.extend(counts::count_without_cells(figures, annotations));
-        found.extend(times::time_with_another_format(session.meta().slug, frame, figures, annotations));
+        found.extend(counts::count_without_cells(frame, figures));
+        found.extend(times::time_with_another_format(session.meta().slug, frame, figures));
         for figure in figures {
-            found.extend(highlight_on_another_node(frame, figure, annotations));
+            found.extend(highlight_on_another_node(frame, figure));
             found.extend(counts::lane_unlike_its_log(figure));
             found.extend(counts::missable_without_enough_stale_replicas(figure));
-            found.extend(overlap::running_quorum_left_out(frame, figure, annotations));
+            found.extend(overlap::running_quorum_left_out(frame, figure));
             found.extend(overlap::overlapping_write_left_out(session, frame, figure));
             found.extend(figure.title.ends_with("has an error").then(|| figure.conclusion.clone()));
         }
@@ -49,9 +48,9 @@ impl ScreenCheck {
     }
 
     /// A message keeps its label from the send to the delivery.
-    fn renamed_message(&mut self, frame: &Frame, annotations: &Annotations) -> Option<String> {
-        let in_flight = frame.flights.iter().map(|flight| flight.id).zip(&annotations.message_labels);
-        let ended = annotations.step_message.iter().map(|message| (message.id, &message.label));
+    fn renamed_message(&mut self, frame: &Frame) -> Option<String> {
+        let in_flight = frame.flights.iter().filter_map(|flight| Some((flight.id, flight.label.as_ref()?)));
+        let ended = frame.annotations.step_message.iter().map(|message| (message.id, &message.label));
         in_flight.chain(ended).find_map(|(id, label)| {
             let first = self.labels.entry(id).or_insert_with(|| label.clone());
             (first != label).then(|| format!("the message “{first}” is now called “{label}”"))
@@ -60,8 +59,8 @@ impl ScreenCheck {
 }
 
 /// If the sentence blames a partition or a crash for a loss, the picture shows that partition or crash.
-fn loss_without_its_cause(session: &mut Session, frame: &Frame, annotations: &Annotations) -> Option<String> {
-    let message = annotations.step_message.as_ref().filter(|message| message.is_lost)?;
+fn loss_without_its_cause(session: &mut Session, frame: &Frame) -> Option<String> {
+    let message = frame.annotations.step_message.as_ref().filter(|message| message.is_lost)?;
     let StrokeEnd::Lost { how, .. } = session.message(message.id)?.end else {
         return Some(format!("“{}” is drawn as lost, but was not", message.label));
     };
@@ -69,7 +68,7 @@ fn loss_without_its_cause(session: &mut Session, frame: &Frame, annotations: &An
         Loss::Cut => {
             // The title without a picture always ends by blaming the cut.
             let plain = session.steps(frame.step..frame.step + 1).pop()?.title;
-            let blames_cut = annotations.step_title.as_ref()?.0.last() == plain.0.last();
+            let blames_cut = frame.annotations.step_title.as_ref()?.0.last() == plain.0.last();
             frame.cuts.iter().any(|cut| (cut.from, cut.to) == (message.from, message.to)) == blames_cut
         }
         Loss::Down => frame.nodes[message.to.index()].status == Status::Crashed,
@@ -79,14 +78,13 @@ fn loss_without_its_cause(session: &mut Session, frame: &Frame, annotations: &An
 }
 
 /// A lane is marked as crashed, paused or Byzantine only if the node's card says so too.
-fn fault_without_its_card(frame: &Frame, figures: &[Figure], annotations: &Annotations) -> Option<String> {
+fn fault_without_its_card(frame: &Frame, figures: &[Figure]) -> Option<String> {
     let rows = figures.iter().flat_map(|figure| match &figure.body {
         FigureBody::Sequence(sequence) => &sequence.rows[..],
         _ => &[],
     });
     rows.filter(|row| !row.is_group).find_map(|row| {
-        let (node, card) =
-            frame.nodes.iter().zip(&annotations.cards).find(|(node, _)| node.name == row.name)?;
+        let (node, card) = frame.nodes.iter().zip(frame.cards()).find(|(node, _)| node.name == row.name)?;
         let is_on_card = match row.fault {
             Some(Fault::Crashed) => node.status == Status::Crashed,
             Some(Fault::Paused) => node.status == Status::Paused,
@@ -124,16 +122,12 @@ fn outcome_about_unmarked_nodes(session: &Session, frame: &Frame) -> Option<Stri
 }
 
 /// The sentence, the list of events and the inspector call the step's message what its arrow calls it.
-fn title_with_another_name(
-    session: &mut Session,
-    frame: &Frame,
-    annotations: &Annotations,
-) -> Option<String> {
-    let message = annotations.step_message.as_ref().filter(|message| !message.label.is_empty())?;
+fn title_with_another_name(session: &mut Session, frame: &Frame) -> Option<String> {
+    let message = frame.annotations.step_message.as_ref().filter(|message| !message.label.is_empty())?;
     let listed = session.labelled_steps(frame.step..frame.step + 1).pop()?.title;
     let inspected = session.message_label(message.id)?;
     let is_listed_alike =
-        Some(&listed) == annotations.step_title.as_ref() && listed.plain().contains(&message.label);
+        Some(&listed) == frame.annotations.step_title.as_ref() && listed.plain().contains(&message.label);
     (!is_listed_alike || inspected != message.label).then(|| {
         format!("“{}” is inspected as “{inspected}” and listed as “{}”", message.label, listed.plain())
     })
@@ -142,15 +136,14 @@ fn title_with_another_name(
 /// A kind of message in flight shares its colour with no term on a card, and with another kind only if one is a reply.
 ///
 /// Grey has no meaning. Where cards have the colours of values, kinds have no colour.
-fn color_with_two_meanings(meta: &Meta, frame: &Frame, annotations: &Annotations) -> Option<String> {
-    if annotations.cards.iter().any(|card| card.tone.is_some()) {
+fn color_with_two_meanings(meta: &Meta, frame: &Frame) -> Option<String> {
+    if frame.cards().any(|card| card.tone.is_some()) {
         return None;
     }
-    let flights = frame.flights.iter().zip(&annotations.message_looks);
-    let kinds =
-        flights.filter(|(_, look)| look.is_none()).map(|(own, _)| &meta.messages[usize::from(own.kind)]);
+    let flights = frame.flights.iter().filter(|flight| flight.label.is_some());
+    let kinds = flights.filter(|own| own.look.is_none()).map(|own| &meta.messages[usize::from(own.kind)]);
     let kinds = Vec::from_iter(kinds.filter(|kind| kind.tone != Tone::E));
-    let epochs = || annotations.cards.iter().flat_map(|card| &card.epoch);
+    let epochs = || frame.cards().flat_map(|card| &card.epoch);
     kinds.iter().find_map(|one| {
         let epoch = epochs().find(|epoch| epoch.tone == Some(one.tone)).map(|epoch| &*epoch.text);
         let is_rival = |other: &&&MessageKind| {
@@ -162,7 +155,7 @@ fn color_with_two_meanings(meta: &Meta, frame: &Frame, annotations: &Annotations
 }
 
 /// The colour that marks the step's node in the topology marks a node's row only if the step involves that node.
-fn highlight_on_another_node(frame: &Frame, figure: &Figure, annotations: &Annotations) -> Option<String> {
+fn highlight_on_another_node(frame: &Frame, figure: &Figure) -> Option<String> {
     let marked = match &figure.body {
         FigureBody::Grid(grid) => {
             let headings = grid.rows.iter().map(|row| &row.heading).chain(&grid.columns);
@@ -175,11 +168,12 @@ fn highlight_on_another_node(frame: &Frame, figure: &Figure, annotations: &Annot
     };
     let is_involved = |id: NodeId| {
         frame.last.as_ref().is_some_and(|step| step.node == Some(id))
-            || annotations
+            || frame
+                .annotations
                 .step_message
                 .as_ref()
                 .is_some_and(|message| [message.from, message.to].contains(&id))
-            || annotations.subject.parts().iter().any(|(_, value)| *value == id.into())
+            || frame.annotations.subject.parts().iter().any(|(_, value)| *value == id.into())
     };
     let is_marked = |name: &str| marked.iter().any(|label| label.split([' ', ',']).next() == Some(name));
     let node = frame.nodes.iter().find(|node| is_marked(&node.name) && !is_involved(node.id))?;

@@ -38,10 +38,10 @@ fn contradicts(text: &str, subject: &StepSubject, frame: &Frame) -> bool {
 }
 
 /// Returns a message for each inconsistency between a step's explanation, figures and node labels, and for each label that is too long.
-pub(super) fn disagreements(frame: &Frame, figures: &[Figure], annotations: &Annotations) -> Vec<String> {
-    let subject = &annotations.subject;
+pub(super) fn disagreements(frame: &Frame, figures: &[Figure]) -> Vec<String> {
+    let subject = &frame.annotations.subject;
     let sentence = frame.last.as_ref().and_then(main_reason).map(|why| why.summary.plain());
-    let strip = annotations.phases.as_ref().map(|track| track.title.clone());
+    let strip = frame.annotations.phases.as_ref().map(|track| track.title.clone());
     let mut found: Vec<_> =
         sentence.into_iter().chain(strip).filter(|text| contradicts(text, subject, frame)).collect();
     for figure in figures {
@@ -63,7 +63,7 @@ pub(super) fn disagreements(frame: &Frame, figures: &[Figure], annotations: &Ann
     if !subject.is_empty() && !figures.is_empty() && !figures.iter().any(shows_it) {
         found.push("no figure shows it".into());
     }
-    for (node, card) in frame.nodes.iter().zip(&annotations.cards) {
+    for (node, card) in frame.nodes.iter().zip(frame.cards()) {
         let has_acted = frame.last.as_ref().is_some_and(|step| step.node == Some(node.id));
         let is_open = card.counters.iter().any(|counter| counter.count < counter.needed);
         for counter in &card.counters {
@@ -78,11 +78,10 @@ pub(super) fn disagreements(frame: &Frame, figures: &[Figure], annotations: &Ann
             }
         }
     }
-    let texts = annotations
-        .cards
-        .iter()
+    let texts = frame
+        .cards()
         .flat_map(|card| [&card.role, &card.value])
-        .chain(&annotations.message_labels);
+        .chain(frame.flights.iter().flat_map(|flight| &flight.label));
     found.extend(
         texts.filter(|text| text.chars().count() > LETTERS_MAX).map(|text| format!("“{text}” is too long")),
     );
@@ -105,16 +104,16 @@ pub(crate) fn every_step_has_one_subject(
     let (mut arrangement, mut screens) = (None, ScreenCheck::default());
     for step in 0..=session.length() {
         session.seek(step);
-        let frame = session.frame(&Lens::BARE);
-        let (figures, annotations) = session.illustrate(&frame);
+        let mut frame = session.frame(&Lens::BARE);
+        let figures = session.illustrate(&mut frame);
         assert_eq!(
-            *arrangement.get_or_insert(annotations.arrangement),
-            annotations.arrangement,
+            *arrangement.get_or_insert(frame.annotations.arrangement),
+            frame.annotations.arrangement,
             "{name}@{step}"
         );
-        let found = screens.contradictions(session, &frame, &figures, &annotations);
+        let found = screens.contradictions(session, &frame, &figures);
         if !found.is_empty() && offenders.is_empty() {
-            let subject = annotations.subject.say(frame.roster());
+            let subject = frame.annotations.subject.say(frame.roster());
             offenders.push(format!("{name}@{step} is about “{subject}”, but: {}", found.join("; ")));
         }
         if let Some(why) = misplaced_blame(session, &frame, &figures)

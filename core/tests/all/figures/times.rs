@@ -3,18 +3,13 @@
 use playground_core::time::{MS, S, Time};
 use playground_core::value::Say;
 use playground_core::view::figure::Figure;
-use playground_core::view::{Annotations, Fact, Frame, Panel, main_reason};
+use playground_core::view::{Fact, Frame, Panel, main_reason};
 
 /// The systems whose figures compare clock readings. Those stay in milliseconds, so that a reader can subtract them.
 const WITH_CLOCK_READINGS: [&str; 2] = ["cache-leases", "clock-sync"];
 
 /// Each time is written as [`Time`] writes it, and no panel rounds the playback clock up.
-pub(super) fn time_with_another_format(
-    slug: &str,
-    frame: &Frame,
-    figures: &[Figure],
-    annotations: &Annotations,
-) -> Option<String> {
+pub(super) fn time_with_another_format(slug: &str, frame: &Frame, figures: &[Figure]) -> Option<String> {
     let facts = frame.overview.iter().flat_map(|panel| match panel {
         Panel::Facts { facts, .. } => &facts[..],
         _ => &[],
@@ -28,8 +23,8 @@ pub(super) fn time_with_another_format(
         return Some(format!("a panel shows {} as {rounded_up}", frame.now));
     }
     texts.extend(frame.last.as_ref().and_then(main_reason).map(|why| why.summary.plain()));
-    texts.extend(annotations.cards.iter().flat_map(|card| [card.role.clone(), card.value.clone()]));
-    texts.extend(annotations.message_labels.iter().cloned());
+    texts.extend(frame.cards().flat_map(|card| [card.role.clone(), card.value.clone()]));
+    texts.extend(frame.flights.iter().filter_map(|flight| flight.label.clone()));
     for figure in figures {
         texts.extend([figure.title.clone(), figure.conclusion.clone()]);
         texts.extend(figure.describe());

@@ -1,7 +1,7 @@
 //! The figure of `two-phase-commit`.
 
 use super::raft::cards;
-use super::{annotations_at, figures_at};
+use super::{figures_at, frame_at};
 use crate::support::play_to_end;
 use expect_test::expect;
 
@@ -78,6 +78,6 @@ fn a_coordinator_that_crashed_long_ago_is_not_shown_with_a_decision() {
 fn a_participant_that_commits_on_its_own_is_not_shown_in_the_pre_commit_phase() {
     let figure = figures_at("two-phase-commit", "three-phases-cut", 18).remove(0);
     assert_eq!(figure.conclusion, "r1 committed, although t1 has not decided yet.");
-    assert!(annotations_at("two-phase-commit", "three-phases-cut", 14).phases.is_some());
-    assert!(annotations_at("two-phase-commit", "three-phases-cut", 18).phases.is_none());
+    assert!(frame_at("two-phase-commit", "three-phases-cut", 14).annotations.phases.is_some());
+    assert!(frame_at("two-phase-commit", "three-phases-cut", 18).annotations.phases.is_none());
 }

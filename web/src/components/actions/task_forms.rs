@@ -85,16 +85,16 @@ fn operations_label(scene: &Scene, node: &NodeFrame, buttons: &[OfferedCommand])
 
 /// Lists the messages in flight from and to a node, each with its allowed actions.
 fn message_list(scene: &Scene, node: &NodeFrame) -> Html {
-    let flights = scene.frame.flights.iter().enumerate();
-    let mut flights = flights.filter(|(_, flight)| flight.from == node.id || flight.to == node.id);
+    let flights = scene.frame.flights.iter();
+    let mut flights = flights.filter(|flight| flight.from == node.id || flight.to == node.id);
     let mut rows = vec![];
-    for (index, flight) in flights.by_ref().take(MESSAGES_MAX) {
+    for flight in flights.by_ref().take(MESSAGES_MAX) {
         let mut commands = message_commands(scene, flight.id);
         commands.retain(|offer| scene.permissions.allows(&offer.command));
         let from = scene.node_name(flight.from);
         let to = scene.node_name(flight.to);
         let kind = scene.meta.message_name(flight.kind);
-        let label = scene.annotations.message_labels.get(index).unwrap_or(&kind);
+        let label = flight.label.as_ref().unwrap_or(&kind);
         rows.push(html! {
             <div key={flight.id.to_string()} class="operation">
                 <p class="listed-message">

@@ -15,7 +15,7 @@ const NODE_INDEX: &str = "data-figure-node";
 
 /// Renders a figure's drawing with a button over each node. As in the topology, the nodes share one tab stop.
 pub(super) fn selectable(Magnified { picture, zoom }: Magnified, scene: &Scene) -> Html {
-    let nicknames = Vec::from_iter(scene.annotations.cards.iter().map(|card| card.nickname.as_str()));
+    let nicknames = Vec::from_iter(scene.frame.cards().map(|card| card.nickname.as_str()));
     let buttons = node_buttons(&node_targets(&picture, zoom, &scene.frame, &nicknames), scene);
     let layers = [Shape::group(picture.shapes).attribute("aria-hidden", "true"), Shape::group(buttons)];
     let drawing = paint::magnified(&Picture::new(picture.width, picture.height, layers), zoom);

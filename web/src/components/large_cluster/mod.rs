@@ -51,7 +51,7 @@ pub fn LargeCluster(LargeClusterProps { scene, zoom }: &LargeClusterProps) -> Ht
         })
     };
     let selected = if let Selection::Node(id) = scene.selection { Some(id) } else { None };
-    let actor = if scene.playing { None } else { cluster.actor(&scene.annotations, width) };
+    let actor = if scene.playing { None } else { cluster.actor(scene.tells_step, width) };
     let counts = cluster.role_counts();
     let roles: Vec<&str> = counts.iter().map(|count| count.label.as_str()).collect();
     html! {

@@ -10,8 +10,12 @@ use yew::prelude::*;
 pub fn PhaseRibbon() -> Html {
     let scene = use_scene();
     // A track without a current phase previews the phases at the start. Later it would deny what a figure shows to be under way.
-    let track =
-        scene.annotations.phases.as_ref().filter(|track| track.current.is_some() || scene.frame.step == 0);
+    let track = scene
+        .frame
+        .annotations
+        .phases
+        .as_ref()
+        .filter(|track| track.current.is_some() || scene.frame.step == 0);
     html! {
         <div class="ribbon" role="group" aria-label="Phases">
             { track.map(|track| phase_track(&scene, track)) }

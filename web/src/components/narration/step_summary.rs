@@ -197,22 +197,7 @@ mod tests {
             sent: vec![],
             marks: vec![],
         };
-        Frame {
-            step: 1,
-            head: 1,
-            now: Time(0),
-            next_at: None,
-            idle: None,
-            manual: false,
-            twins: vec![],
-            nodes: vec![],
-            flights: vec![],
-            cuts: vec![].into(),
-            phases: vec![],
-            overview: vec![],
-            last: Some(last),
-            verdicts: vec![],
-        }
+        Frame { step: 1, head: 1, last: Some(last), ..Frame::default() }
     }
 
     fn guard(text: &str, holds: bool) -> GuardView {

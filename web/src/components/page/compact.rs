@@ -14,7 +14,6 @@ use crate::state::{MainPicture, RunState, use_layout, use_query, use_run, use_sc
 use crate::ui::focus::STAGE_ID;
 use crate::ui::hooks::use_element_size;
 use playground_scene::stage::compact;
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// The title, the faulty variant, and the link to the full page.
@@ -84,8 +83,7 @@ pub(super) fn CompactStage() -> Html {
     let has_figure = wants_figure && shown_picture(&run, &layout) == MainPicture::Figure;
     let mut placed = scene.clone();
     if has_figure {
-        Rc::make_mut(&mut placed.annotations).topology_place =
-            compact::topology_place(width + 2.0 * compact::GAP);
+        placed.topology_place = compact::topology_place(width + 2.0 * compact::GAP);
     }
     html! {
         <div class="stage-box" id={STAGE_ID} tabindex="-1" ref={node}>

@@ -29,7 +29,6 @@ use crate::ui::hooks::use_change;
 use playground_engine::internal::schedule_operations;
 use playground_engine::view::Panel;
 use playground_scene::stage::Division;
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// The main column. A tour has only its picture.
@@ -153,14 +152,13 @@ pub(super) fn StageBox() -> Html {
     let picture = shown_picture(&run, &layout);
     let typical = use_typical_figures();
     let has_both = picture == MainPicture::Figure && shows_topology(&run, &layout);
-    let division = typical
-        .as_ref()
-        .filter(|_| has_both)
-        .map(|figures| Division::choose(run.annotations.topology_place, run.frame.nodes.len(), figures));
+    let division = typical.as_ref().filter(|_| has_both).map(|figures| {
+        Division::choose(run.frame.annotations.topology_place, run.frame.nodes.len(), figures)
+    });
     // The nodes are laid out for the place that the topology gets, whatever the system has asked for.
     let mut placed = scene.clone();
     if let Some(division) = division {
-        Rc::make_mut(&mut placed.annotations).topology_place = division.place();
+        placed.topology_place = division.place();
     }
     let division = division.map(|division| match division {
         Division::Beside => "beside",

@@ -34,8 +34,8 @@ pub(super) fn Printed() -> Html {
     let marked = concerned_nodes(&run.findings, frame);
     let picture = match (query.stage_parts(), run.figures.get(main_figure(&run.figures))) {
         ([false, true], Some(figure)) => figures::with_captions(figure, &room),
-        ([true, false], _) => still(&[], &run.annotations, &marked, &room),
-        _ => still(&run.figures, &run.annotations, &marked, &room),
+        ([true, false], _) => still(&[], &marked, &room),
+        _ => still(&run.figures, &marked, &room),
     };
     let finding = worst_finding(meta.slug, &run.findings, frame, true).map(|(_, text)| text);
     let remarks = variant_label(&frame.twins).into_iter().chain(finding).map(|remark| format!(" {remark}."));

@@ -54,7 +54,7 @@ pub(super) struct DiagramProps {
 #[component]
 pub(super) fn Diagram(DiagramProps { scene, excerpt, width, figure_ref }: &DiagramProps) -> Html {
     let (strip, is_large) = (grid::strip(scene, excerpt.window, *width), scene.meta.has_large_diagram);
-    let story = Story::of(&scene.annotations);
+    let story = Story::of(&scene.frame);
     let looks = scene.session.borrow_mut().stroke_looks(&excerpt.spacetime.strokes);
     let mut diagram =
         strip.diagram(scene.meta, &scene.frame, &story, &excerpt.spacetime, &looks, scene.playing);

@@ -45,8 +45,7 @@ impl DrawingCache {
         let fences = reusable
             .filter(|last| last.frame.cuts == frame.cuts)
             .map_or_else(|| Rc::new(Fences::of(frame, &geometry)), |last| last.drawing.fences.clone());
-        let drawing =
-            Rc::new(Drawing::new(scene.meta, frame, &scene.annotations, geometry, fences, &unfolded));
+        let drawing = Rc::new(Drawing::new(scene.meta, frame, scene.tells_step, geometry, fences, &unfolded));
         self.last = Some(CachedDrawing { frame: frame.clone(), unfolded, drawing: drawing.clone() });
         drawing
     }
@@ -73,13 +72,13 @@ impl GeometryCache {
     pub(super) fn geometry(
         &mut self,
         root: &Element,
-        Scene { frame, annotations, .. }: &Scene,
+        Scene { frame, topology_place, .. }: &Scene,
         placement: Placement,
         size: (f64, f64),
         fixed_zoom: Option<f64>,
     ) -> Rc<Geometry> {
         let inputs = GeometryInputs {
-            roster: Roster::of(frame, annotations),
+            roster: Roster::of(frame, *topology_place),
             placement,
             size,
             fixed_zoom,
@@ -92,7 +91,7 @@ impl GeometryCache {
         let (w, h) = (size.0 / zoom, size.1 / zoom);
         let page = dom::document().document_element().map(|page| (page.client_width(), page.client_height()));
         let page = page.unwrap_or_default();
-        let place = |w, h| Geometry::of(frame, annotations, placement, w, h).zoomed(zoom);
+        let place = |w, h| Geometry::of(frame, *topology_place, placement, w, h).zoomed(zoom);
         let has_same_nodes = self
             .last
             .as_ref()

@@ -20,15 +20,7 @@ pub(super) fn view<'a>(scene: &'a Scene, drawing: &'a Drawing, input: &Input) ->
         tab_stop,
         is_passing: scene.playing && scene.narrated_frame.step != scene.frame.step,
     };
-    View {
-        meta: scene.meta,
-        frame: &scene.frame,
-        annotations: &scene.annotations,
-        drawing,
-        marked: &[],
-        now_us: None,
-        interaction,
-    }
+    View { meta: scene.meta, frame: &scene.frame, drawing, marked: &[], now_us: None, interaction }
 }
 
 /// Paints a view, with `underlay` just over the background and the cut that the user is drawing on top.

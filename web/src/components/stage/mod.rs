@@ -56,7 +56,7 @@ pub struct StageProps {
 pub fn Stage(StageProps { scene, placement, slide_zoom, is_compact }: &StageProps) -> Html {
     let root = use_node_ref();
     let (run, layout) = (use_run(), use_layout());
-    let size = use_element_size_with(&root, (run.id, layout, scene.annotations.topology_place));
+    let size = use_element_size_with(&root, (run.id, layout, scene.topology_place));
     let is_measured = use_is_settled((scene.meta.slug, run.scenario.map(|scenario| scenario.id)));
     let input = use_mut_ref(Input::default);
     let geometries = use_mut_ref(GeometryCache::default);

@@ -33,7 +33,8 @@ pub fn StillStage(StillStageProps { scene, marked }: &StillStageProps) -> Html {
         drawings.borrow_mut().drawing(scene, geometry, &mut input)
     });
     use_animation(&root, scene, drawing.clone());
-    let nodes = scene.frame.nodes.iter().map(|node| describe_node(scene.meta, node, &scene.annotations));
+    let nodes =
+        scene.frame.nodes.iter().map(|node| describe_node(scene.meta, node, &scene.frame.annotations));
     let label =
         std::iter::once(describe(scene.meta, &scene.frame)).chain(nodes).collect::<Vec<_>>().join(". ");
     html! {

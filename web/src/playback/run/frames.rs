@@ -6,7 +6,7 @@ use crate::playback::throttle::{LIVE_WAIT_FACTOR, RenderThrottle, WAIT_FACTOR};
 use crate::ui::dom;
 use playground_engine::session::Session;
 use playground_engine::tour::TourProgress;
-use playground_engine::view::{Annotations, Frame, Lens};
+use playground_engine::view::{Frame, Lens};
 use std::rc::Rc;
 
 /// The most messages that the space-time diagram shows.
@@ -94,28 +94,24 @@ impl Run {
         if self.entry.meta.is_built_in_program() {
             self.illustrate();
         } else {
-            self.annotations = Rc::new(Annotations::of(&self.frame));
+            Rc::make_mut(&mut self.frame).annotate_with_defaults();
         }
     }
 
+    /// Draws the figures and annotates the frame. The frame is new and not yet shared, so it is not copied.
     fn illustrate(&mut self) {
-        let (mut figures, mut annotations) = self.session.borrow_mut().illustrate(&self.frame);
+        let frame = Rc::make_mut(&mut self.frame);
+        let mut figures = self.session.borrow_mut().illustrate(frame);
         if let Some(progress) = &self.tour_progress {
-            progress.simplify(&mut figures, &mut annotations);
+            progress.simplify(&mut figures, frame);
         }
-        // The sentence calls a message what its arrow calls it.
-        if let Some(title) = annotations.step_title.take().filter(|_| self.is_told_by_title())
-            && let Some(step) = &mut Rc::make_mut(&mut self.frame).last
+        // If no rule explains the step, its title is its sentence, and calls a message what its arrow calls it.
+        if let Some(title) = frame.annotations.step_title.take()
+            && let Some(step) = frame.last.as_mut().filter(|step| step.whys.is_empty())
         {
             step.title = title;
         }
         self.figures = Rc::new(figures);
-        self.annotations = Rc::new(annotations);
-    }
-
-    /// Returns whether no rule explains the current step, so that its title is its sentence.
-    fn is_told_by_title(&self) -> bool {
-        self.frame.last.as_ref().is_some_and(|step| step.whys.is_empty())
     }
 
     fn capture(&mut self, with_panels: bool) {

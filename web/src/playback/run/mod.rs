@@ -21,7 +21,7 @@ use playground_engine::session::{Graft, Refusal, Session};
 use playground_engine::tour::TourProgress;
 use playground_engine::trace::Mark;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Findings, Frame, Lens, SpaceTime};
+use playground_engine::view::{Findings, Frame, Lens, SpaceTime};
 use restoration::Restoration;
 use std::rc::Rc;
 
@@ -84,8 +84,6 @@ pub struct Run {
     pub spacetime: Rc<SpaceTime>,
     /// The system's own figures at the step of `frame`.
     pub figures: Rc<Vec<Figure>>,
-    /// Extra display data for `frame`: the labels in the topology, and the protocol phases shown in the phase bar.
-    pub annotations: Rc<Annotations>,
     /// The seek that goes on in the background, if any.
     pub pending_seek: Option<Seek>,
     /// The error in a command of the link, if the background seek found one. The run ends before that command.
@@ -157,7 +155,8 @@ impl Run {
         initial_commands: usize,
     ) -> Self {
         let (scenario, scenario_steps) = scenario.unzip();
-        let frame = Rc::new(session.frame(&Lens::default()));
+        let mut frame = session.frame(&Lens::default());
+        frame.annotate_with_defaults();
         let mut run = Self {
             entry,
             scenario,
@@ -171,8 +170,7 @@ impl Run {
             live_speed: None,
             has_lost_branches: false,
             recipe: Rc::new(session.recipe()),
-            annotations: Rc::new(Annotations::of(&frame)),
-            frame,
+            frame: Rc::new(frame),
             previous_frame: None,
             findings: Rc::new(session.findings()),
             session: SharedSession::new(session),

@@ -27,7 +27,7 @@ use playground_engine::scenario::Scenario;
 use playground_engine::script::Aliases;
 use playground_engine::trace::Mark;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Findings, Frame, SpaceTime};
+use playground_engine::view::{Findings, Frame, SpaceTime};
 use playground_program::Program;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -75,8 +75,6 @@ pub struct RunState {
     pub spacetime: Rc<SpaceTime>,
     /// The system's own figures at the step of `frame`.
     pub figures: Rc<Vec<Figure>>,
-    /// Extra display data for `frame`: the labels in the topology, and the protocol phases shown in the phase bar.
-    pub annotations: Rc<Annotations>,
     /// The step at which the run was opened; 0 if it was opened at its end.
     pub opens_at: u64,
     /// Whether the run stands at the end of its story.
@@ -185,7 +183,6 @@ impl RunState {
             window: run.window,
             spacetime: run.spacetime.clone(),
             figures: run.figures.clone(),
-            annotations: run.annotations.clone(),
             opens_at: run.story.map_or(0, |story| story.start),
             is_at_end: run.is_at_end(),
             pending_seek: run.pending_seek.clone(),

@@ -47,6 +47,7 @@ impl dyn AnyWorld + '_ {
             clock_drift_ppm: self.kernel().clock_drift_ppm(id),
             disk: self.disk_state(id),
             view,
+            card: None,
             roster: self.shared_roster(),
         }
     }
@@ -104,6 +105,8 @@ impl dyn AnyWorld + '_ {
             to: flight.to,
             kind: flight.kind,
             summary: if has_summary { self.message_summary(slot) } else { String::new() },
+            label: None,
+            look: None,
             sent_at: flight.sent_at,
             arrives_at: flight.arrives_at,
             fate,

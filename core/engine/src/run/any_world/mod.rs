@@ -20,8 +20,8 @@ use crate::base::time::Time;
 use crate::kernel::{Flight, Kernel, StepLog};
 use crate::view::figure::Figure;
 use crate::view::{
-    Annotations, AnomalySpec, CutLink, DiskState, ExampleDetails, ExampleSource, Fact, Findings, GoalView,
-    Idle, Lens, MeasureView, MessageLook, NodeFrame, NodeView, Panel, PhaseTrack,
+    AnomalySpec, CutLink, DiskState, ExampleDetails, ExampleSource, Fact, Findings, Frame, GoalView, Idle,
+    Lens, MeasureView, MessageLook, NodeFrame, NodeView, Panel, PhaseTrack,
 };
 use std::any::Any;
 use std::sync::Arc;
@@ -227,7 +227,7 @@ pub(crate) trait FigureRecorder: Send {
     fn record(&mut self, world: &dyn AnyWorld, command: Option<&Command>);
     /// Forgets the steps up to and including `step`.
     fn forget_until(&mut self, step: u64);
-    /// Builds the figures for the current step of `world`, using the steps recorded after step `since`. Also fills in `annotations`, if given.
+    /// Builds the figures for the current step of `world`, using the steps recorded after step `since`. Also annotates `frame`, if given.
     ///
     /// `reason` is the index, among the rules fired in the current step, of the one that the narration gives as the main reason.
     fn figures(
@@ -236,7 +236,7 @@ pub(crate) trait FigureRecorder: Send {
         since: u64,
         reason: Option<usize>,
         findings: &Findings,
-        annotations: Option<&mut Annotations>,
+        frame: Option<&mut Frame>,
     ) -> Vec<Figure>;
     /// Calls `ProgramHooks::inspect` at the current step of `world`, with the steps recorded after step `since`.
     fn inspect(&self, world: &dyn AnyWorld, since: u64, findings: &Findings, node: &mut NodeFrame) -> bool;

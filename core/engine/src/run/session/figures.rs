@@ -4,7 +4,7 @@ use super::Session;
 use super::sentence::command_label;
 use crate::run::any_world::{AnyWorld, FigureRecorder};
 use crate::view::figure::Figure;
-use crate::view::{Annotations, Findings, Frame, NodeFrame, Rename as _, StepView, main_reason};
+use crate::view::{Findings, Frame, NodeFrame, Rename as _, StepView, main_reason};
 
 /// Maximum number of steps by which the cached step history for figures may lag and still be extended.
 /// Up to this lag, extending it is faster than rebuilding it from a snapshot.
@@ -25,41 +25,52 @@ impl Session {
     pub fn figures(&mut self) -> Vec<Figure> {
         let step = self.world.step();
         let last = self.steps(step..step + 1).pop();
-        self.draw(last.as_ref(), None)
+        self.draw(main_reason_index(last.as_ref()), None)
     }
 
-    /// Returns the current step's figures, and the labels for the cluster diagram and the protocol's phases. `frame` must be the current frame.
-    pub fn illustrate(&mut self, frame: &Frame) -> (Vec<Figure>, Annotations) {
-        let mut annotations = Annotations::of(frame);
+    /// Returns the current step's figures, and annotates `frame`, which must be the current frame: fills in the cards of its nodes,
+    /// the labels and looks of its messages, and [`Frame::annotations`].
+    pub fn illustrate(&mut self, frame: &mut Frame) -> Vec<Figure> {
+        frame.annotate_with_defaults();
         let command =
             frame.step.checked_sub(1).and_then(|before| self.current_branch().command_after(before));
-        annotations.step_cause =
+        frame.annotations.step_cause =
             command.and_then(|(_, command)| command_label(command, self.meta().operations));
-        if annotations.cards.is_empty() {
-            return (self.draw(frame.last.as_ref(), None), self.names.with_story_names(annotations));
+        let reason = main_reason_index(frame.last.as_ref());
+        let has_cards = frame.cards().next().is_some();
+        let figures = if has_cards { self.annotate_and_draw(reason, frame) } else { self.draw(reason, None) };
+        if !self.names.pairs.is_empty() {
+            frame.annotations.rename(&self.names);
+            frame.cards_mut().for_each(|card| card.rename(&self.names));
+            frame.flights.iter_mut().for_each(|flight| flight.label.rename(&self.names));
         }
-        let slots = self.world.kernel().slots_by_message();
-        annotations.message_looks = slots.iter().map(|slot| self.world.message_look(*slot)).collect();
-        annotations.message_labels = slots.into_iter().map(|slot| self.world.message_label(slot)).collect();
-        let figures = self.draw(frame.last.as_ref(), Some(&mut annotations));
-        let label = annotations.step_message.as_ref().map(|message| message.label.as_str());
-        annotations.step_title = label
+        figures
+    }
+
+    fn annotate_and_draw(&mut self, reason: Option<usize>, frame: &mut Frame) -> Vec<Figure> {
+        for (flight, slot) in frame.flights.iter_mut().zip(self.world.kernel().slots_by_message()) {
+            flight.look = self.world.message_look(slot);
+            flight.label = Some(self.world.message_label(slot));
+        }
+        let figures = self.draw(reason, Some(frame));
+        let label = frame.annotations.step_message.as_ref().map(|message| message.label.as_str());
+        frame.annotations.step_title = label
             .filter(|label| !label.is_empty())
             .zip(self.store.get(frame.step))
             .map(|(label, (record, _))| self.step_title(frame.step, record, Some((label, &*self.world))))
             .or_else(|| self.title_with_label(frame.step, &*self.world));
         // A story name from the run replaces the nickname from the program.
-        for (index, card) in annotations.cards.iter_mut().enumerate() {
+        for (index, card) in frame.cards_mut().enumerate() {
             if self.names.roster[index] != self.members()[index] {
                 card.nickname.clear();
             }
         }
-        (figures, self.names.with_story_names(annotations))
+        figures
     }
 
-    fn draw(&mut self, last: Option<&StepView>, annotations: Option<&mut Annotations>) -> Vec<Figure> {
+    fn draw(&mut self, reason: Option<usize>, frame: Option<&mut Frame>) -> Vec<Figure> {
         let findings = self.findings_with_original_names();
-        let mut figures = self.protocol_figures(last, &findings, annotations);
+        let mut figures = self.protocol_figures(reason, &findings, frame);
         // A program's conclusion is shown as its author wrote it.
         if let Some(example) = findings.example.filter(|_| !self.world.meta().is_program()) {
             for figure in &mut figures {
@@ -71,21 +82,17 @@ impl Session {
 
     fn protocol_figures(
         &mut self,
-        last: Option<&StepView>,
+        reason: Option<usize>,
         findings: &Findings,
-        annotations: Option<&mut Annotations>,
+        frame: Option<&mut Frame>,
     ) -> Vec<Figure> {
-        let reason = last.and_then(|last| {
-            let main = main_reason(last)?;
-            last.whys.iter().position(|why| std::ptr::eq(why, main))
-        });
         let (step, window) = (self.world.step(), self.world.figure_steps());
         if window == 0 {
-            return self.world.figure_recorder().figures(&*self.world, step, reason, findings, annotations);
+            return self.world.figure_recorder().figures(&*self.world, step, reason, findings, frame);
         }
         let since = step.saturating_sub(window);
         let recording = self.take_recording(window);
-        let figures = recording.recorder.figures(&*self.world, since, reason, findings, annotations);
+        let figures = recording.recorder.figures(&*self.world, since, reason, findings, frame);
         self.recording = Some(recording);
         figures
     }
@@ -140,4 +147,11 @@ impl Session {
         world.set_recording(true);
         Recording { branch: self.branch, since, recorder: world.figure_recorder(), world }
     }
+}
+
+/// Returns the index of the main reason among the rules that fired in `step`.
+fn main_reason_index(step: Option<&StepView>) -> Option<usize> {
+    let step = step?;
+    let main = main_reason(step)?;
+    step.whys.iter().position(|why| std::ptr::eq(why, main))
 }

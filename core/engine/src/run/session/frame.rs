@@ -7,7 +7,7 @@ use crate::base::time::Time;
 use crate::run::meta::Meta;
 use crate::run::vocabulary::Vocabulary;
 use crate::spec::param::ParamGroup;
-use crate::view::{Frame, Idle, Lens, NodeFrame, VerdictView};
+use crate::view::{Annotations, Frame, Idle, Lens, NodeFrame, VerdictView};
 
 impl Session {
     /// Returns the protocol's description.
@@ -98,6 +98,7 @@ impl Session {
                 .overview(self.current_branch().so_far(&*self.world, &self.world.cut_links())),
             last: self.last_step(),
             verdicts: self.verdicts(),
+            annotations: Annotations::default(),
         }
     }
 

@@ -66,8 +66,8 @@ fn fill() -> Session {
 /// Returns everything that is shown of a built-in system's run at its last step.
 fn shown(run: &str, node: &str) -> String {
     let mut session = play_system(run);
-    let frame = session.frame(&Lens::default());
-    let pictures = (session.illustrate(&frame), session.diagram_excerpt(0, u64::MAX));
+    let mut frame = session.frame(&Lens::default());
+    let pictures = (session.illustrate(&mut frame), session.diagram_excerpt(0, u64::MAX));
     let (steps, marks) = (session.steps(1..frame.step + 1), session.marks().to_vec());
     format!("{:?}", (inspector_text(&mut session, node), frame, pictures, steps, marks))
 }

@@ -144,8 +144,9 @@ fn the_phase_strip_follows_the_subject() {
     for mut session in runs.map(play_system) {
         let mut strips = Vec::from_iter((0..=session.length()).map(|step| {
             session.seek(step);
-            let frame = session.frame(&Lens::BARE);
-            let track = session.illustrate(&frame).1.phases.unwrap();
+            let mut frame = session.frame(&Lens::BARE);
+            session.illustrate(&mut frame);
+            let track = frame.annotations.phases.unwrap();
             (step, format!("{}: {}", track.title, track.current.map_or("none", |index| track.phases[index])))
         }));
         strips.dedup_by(|a, b| a.1 == b.1);

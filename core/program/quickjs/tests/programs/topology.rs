@@ -7,12 +7,15 @@ use playground_core::view::{Lens, NodeCard, Rank, Tone, TopologyPlace};
 
 /// Describes the cluster diagram at the current step as text: one line for the layout, one for each node, and one for the message labels.
 pub(crate) fn describe(session: &mut Session) -> String {
-    let frame = session.frame(&Lens::BARE);
-    let (_, all) = session.illustrate(&frame);
-    let links = Vec::from_iter(all.links.iter().map(|(from, to)| (from.0, to.0)));
-    let mut lines =
-        vec![format!("{:?} {links:?} about “{}”", all.arrangement, all.subject.say(frame.roster()))];
-    for (node, card) in frame.nodes.iter().zip(all.cards) {
+    let mut frame = session.frame(&Lens::BARE);
+    session.illustrate(&mut frame);
+    let links = Vec::from_iter(frame.annotations.links.iter().map(|(from, to)| (from.0, to.0)));
+    let mut lines = vec![format!(
+        "{:?} {links:?} about “{}”",
+        frame.annotations.arrangement,
+        frame.annotations.subject.say(frame.roster())
+    )];
+    for (node, card) in frame.nodes.iter().zip(frame.cards().cloned()) {
         let mut parts = vec![node.name.to_string(), card.role, card.value];
         parts.extend(card.epoch.map(|epoch| epoch.text + if epoch.is_old { " (old)" } else { "" }));
         parts.extend(card.counters.iter().map(ToString::to_string));
@@ -21,7 +24,10 @@ pub(crate) fn describe(session: &mut Session) -> String {
         parts.retain(|part| !part.is_empty());
         lines.push(parts.join(" | "));
     }
-    lines.push(format!("[{}]", all.message_labels.join("; ")));
+    lines.push(format!(
+        "[{}]",
+        Vec::from_iter(frame.flights.iter().filter_map(|flight| flight.label.as_deref())).join("; ")
+    ));
     lines.join("\n")
 }
 
@@ -170,15 +176,15 @@ fn a_program_shows_its_architecture_and_colours_its_messages() {
             unsimulated: { text: 'clocks', nodes: ['n1'] } }) }, params: { word: ['tea', 'coffee']",
     );
     let mut session = play(&source, "");
-    let frame = session.frame(&Lens::BARE);
-    let (_, all) = session.illustrate(&frame);
-    assert_eq!(all.topology_place, TopologyPlace::Above);
-    assert_eq!(all.message_labels, ["tea"]);
-    assert_eq!(all.message_looks[0].map(|look| (look.tone, look.is_data)), Some((Some(Tone::C), true)));
-    assert_eq!(format!("{:?} {:?}", all.rows, all.unused), "[[n2], [n1]] [n3]");
-    let NodeCard { nickname, replicas, .. } = &all.cards[0];
+    let mut frame = session.frame(&Lens::BARE);
+    session.illustrate(&mut frame);
+    assert_eq!(frame.annotations.topology_place, TopologyPlace::Above);
+    assert_eq!(Vec::from_iter(frame.flights.iter().filter_map(|flight| flight.label.as_deref())), ["tea"]);
+    assert_eq!(frame.flights[0].look.map(|look| (look.tone, look.is_data)), Some((Some(Tone::C), true)));
+    assert_eq!(format!("{:?} {:?}", frame.annotations.rows, frame.annotations.unused), "[[n2], [n1]] [n3]");
+    let NodeCard { nickname, replicas, .. } = frame.nodes[0].card();
     assert_eq!((nickname.as_str(), *replicas), ("Alice", 3));
-    assert_eq!(all.unsimulated.unwrap().text, "clocks");
+    assert_eq!(frame.annotations.unsimulated.unwrap().text, "clocks");
 }
 
 #[test]

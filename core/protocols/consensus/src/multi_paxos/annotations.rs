@@ -8,7 +8,7 @@ use playground_engine::protocol::{Past, Tone};
 use playground_engine::rule::Weight;
 use playground_engine::toolkit::labels;
 use playground_engine::trace::Why;
-use playground_engine::view::{Annotations, Counter, Epoch, PhaseTrack, StepSubject};
+use playground_engine::view::{Counter, Epoch, Frame, PhaseTrack, StepSubject};
 
 const BALLOT_PHASES: &[&str] = &["phase 1", "leading"];
 const SLOT_PHASES: &[&str] = &["proposed", "chosen", "applied"];
@@ -59,11 +59,11 @@ impl MultiPaxos {
     }
 
     /// Fills in each node's ballot, state and quorum counter for the topology picture, and the indicator of the current phase.
-    pub(super) fn fill_cards(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        annotations.phases = self.subject_track(past);
+    pub(super) fn fill_cards(&self, past: &Past<'_, Self>, frame: &mut Frame) {
+        frame.annotations.phases = self.subject_track(past);
         for (id, _) in past.nodes.iter() {
             let (card, ballot) =
-                (annotations.card(id), self.disk(past.nodes, id).map_or(Ballot(0), |disk| disk.promised));
+                (frame.card_mut(id), self.disk(past.nodes, id).map_or(Ballot(0), |disk| disk.promised));
             card.epoch = (ballot.0 > 0)
                 .then(|| Epoch::new(format!("ballot {ballot}"), None, self.is_old(past, ballot)));
             card.value.clear();

@@ -10,7 +10,7 @@ use playground_engine::protocol::{Cell, Member, Past, Tone};
 use playground_engine::toolkit::role_set::RoleSet;
 use playground_engine::trace::Why;
 use playground_engine::value::{Say, Value};
-use playground_engine::view::{Annotations, Counter, Epoch, PhaseTrack, Rank, StepSubject};
+use playground_engine::view::{Counter, Epoch, Frame, PhaseTrack, Rank, StepSubject};
 
 /// Returns the ballot of a lost message, the ballot named in the current step's explanation, or else the ballot that a step named
 /// most recently.
@@ -62,8 +62,8 @@ pub(super) fn latest_reuse(past: &Past<'_, Paxos>, ballot: Ballot) -> Option<Reu
 
 impl Paxos {
     /// Fills in each node's role, ballot and value for the topology picture, and the indicator of the current phase.
-    pub(super) fn fill_cards(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        annotations.phases = subject_ballot(past).map(|ballot| self.ballot_track(past, ballot));
+    pub(super) fn fill_cards(&self, past: &Past<'_, Self>, frame: &mut Frame) {
+        frame.annotations.phases = subject_ballot(past).map(|ballot| self.ballot_track(past, ballot));
         for (id, _) in past.nodes.iter() {
             let (role, ballot, value) = if id.index() < self.proposers {
                 let proposer = past.nodes.playing::<Proposer>(id);
@@ -85,7 +85,7 @@ impl Paxos {
                     past.nodes.playing::<Learner>(id).and_then(|l| Some(("learned ", l.learned?))),
                 )
             };
-            let card = annotations.card(id);
+            let card = frame.card_mut(id);
             // Paxos has no leader.
             (card.role, card.rank) = (role.into(), Rank::Plain);
             card.tone = value.map(|(_, value)| value_tone(value));

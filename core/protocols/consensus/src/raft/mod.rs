@@ -206,7 +206,7 @@ impl Protocol for Raft {
     const VIEWS: Views<Self> = Views {
         figures: |protocol, past| vec![Cluster { raft: protocol, past }.figure()],
         subject: |protocol, past| Cluster { raft: protocol, past }.subject(),
-        annotate: |protocol, past, annotations| Cluster { raft: protocol, past }.annotate(annotations),
+        annotate: |protocol, past, frame| Cluster { raft: protocol, past }.annotate(frame),
         phases: Self::phase_tracks,
         message_label: |_, msg, _| Some(figure::message_label(msg)),
         message_look: |_, msg| figure::message_look(msg),

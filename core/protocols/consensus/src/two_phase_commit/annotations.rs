@@ -5,7 +5,7 @@ use super::properties::record_of;
 use super::{COORDINATOR, Coordinator, Manager, Msg, Part, Phase, Record, Standing, TwoPhaseCommit, rules};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Cell, Past, Tone};
-use playground_engine::view::{Annotations, Arrangement, Counter, Epoch, Rank, StepSubject};
+use playground_engine::view::{Arrangement, Counter, Epoch, Frame, Rank, StepSubject};
 
 /// Display names for a run with exactly three participants, taken from the tour's example of booking a trip.
 const SERVICES: [&str; 3] = ["flight", "hotel", "car"];
@@ -19,11 +19,11 @@ impl TwoPhaseCommit {
     /// Fills in each node's role and status for the topology picture.
     /// Removes the phase indicator unless the current step concerns the coordinator's current transaction.
     /// Also removes it if a participant has committed or aborted while the coordinator is still in the pre-commit phase.
-    pub(super) fn fill_cards(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+    pub(super) fn fill_cards(&self, past: &Past<'_, Self>, frame: &mut Frame) {
         let (subject, coordinator) =
             (past.subject.number("transaction"), past.nodes.playing::<Coordinator>(COORDINATOR));
-        annotations.arrangement = Arrangement::Above(COORDINATOR);
-        annotations.phases.take_if(|_| coordinator.map(|c| c.transaction.into()) != subject);
+        frame.annotations.arrangement = Arrangement::Above(COORDINATOR);
+        frame.annotations.phases.take_if(|_| coordinator.map(|c| c.transaction.into()) != subject);
         let is_overtaken = coordinator.is_some_and(|c| {
             let has_outcome = |id: NodeId| {
                 let Record { transaction, standing } = record_of(past.nodes, id);
@@ -31,14 +31,14 @@ impl TwoPhaseCommit {
             };
             matches!(c.stage, Phase::Telling { .. }) && self.managers().any(has_outcome)
         });
-        annotations.phases.take_if(|_| is_overtaken);
-        let card = annotations.card(COORDINATOR);
+        frame.annotations.phases.take_if(|_| is_overtaken);
+        let card = frame.card_mut(COORDINATOR);
         card.value = super::figure::decision_words(past).into();
         card.counters = coordinator.and_then(|c| self.counter(past, c)).into_iter().collect();
 
         let backup = backup(past);
         for id in self.managers() {
-            let (card, Record { transaction, standing }) = (annotations.card(id), record_of(past.nodes, id));
+            let (card, Record { transaction, standing }) = (frame.card_mut(id), record_of(past.nodes, id));
             let is_backup = backup == Some(id) && past.nodes.state(id).is_some();
             card.rank = if is_backup { Rank::Leads } else { Rank::Plain };
             let refuses = past.nodes.playing(id).is_some_and(|m: &Manager| m.refuses);

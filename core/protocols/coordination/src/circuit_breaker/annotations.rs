@@ -5,7 +5,7 @@ use super::{CircuitBreaker, Client, Part, SERVER};
 use playground_engine::prelude::*;
 use playground_engine::protocol::{Past, PastStep, Tone};
 use playground_engine::toolkit::pictures::{as_node, server_card, value_in};
-use playground_engine::view::{Annotations, Counter, Epoch, NodeCard, StepSubject};
+use playground_engine::view::{Counter, Epoch, Frame, NodeCard, StepSubject};
 
 /// Returns the client that most recently acted, or whose request the server most recently handled.
 pub(super) fn subject(past: &Past<'_, CircuitBreaker>) -> StepSubject {
@@ -15,15 +15,11 @@ pub(super) fn subject(past: &Past<'_, CircuitBreaker>) -> StepSubject {
     past.steps.iter().rev().find_map(client).map(|id| StepSubject::new("client", id)).unwrap_or_default()
 }
 
-pub(super) fn annotate(
-    protocol: &CircuitBreaker,
-    past: &Past<'_, CircuitBreaker>,
-    annotations: &mut Annotations,
-) {
+pub(super) fn annotate(protocol: &CircuitBreaker, past: &Past<'_, CircuitBreaker>, frame: &mut Frame) {
     // The states form a cycle, which the figure shows and a strip cannot.
-    annotations.phases = None;
+    frame.annotations.phases = None;
     for (id, part) in past.nodes.up() {
-        *annotations.card(id) = match part {
+        *frame.card_mut(id) = match part {
             Part::Server(server) => server_card(server),
             Part::Client(client) => client_card(protocol, id, client),
         };

@@ -6,7 +6,7 @@ use super::view::{placed, signed};
 use playground_engine::prelude::*;
 use playground_engine::protocol::{Past, PastStep, Tone};
 use playground_engine::toolkit::time_exchange::Offset;
-use playground_engine::view::{Annotations, Counter, StepSubject};
+use playground_engine::view::{Counter, Frame, StepSubject};
 
 /// The `StepSubject` key that identifies a synchronisation round by the node that runs it.
 pub(super) const ROUND_OF: &str = "round of";
@@ -22,13 +22,13 @@ pub(super) fn subject(protocol: &ClockSync, past: &Past<'_, ClockSync>) -> StepS
     StepSubject::new(ROUND_OF, past.steps.iter().rev().find_map(reader).or_else(first))
 }
 
-pub(super) fn annotate(protocol: &ClockSync, past: &Past<'_, ClockSync>, annotations: &mut Annotations) {
+pub(super) fn annotate(protocol: &ClockSync, past: &Past<'_, ClockSync>, frame: &mut Frame) {
     // As in the figure, the clocks that are read stand above their readers.
     let (readers, read) =
         past.nodes.iter().map(|(id, _)| id).partition(|id| protocol.peers(*id).next().is_some());
-    annotations.rows = vec![read, readers];
+    frame.annotations.rows = vec![read, readers];
     for (id, _) in past.nodes.iter() {
-        let (card, error_us) = (annotations.card(id), past.nodes.clock_error_us(id));
+        let (card, error_us) = (frame.card_mut(id), past.nodes.clock_error_us(id));
         let is_master = protocol.is_server(id) && protocol.peers(id).next().is_some();
         card.rank = if is_master { Rank::Leads } else { Rank::Plain };
         let left_us = past.nodes.slew_left_us(id);

@@ -6,11 +6,11 @@ use super::state::{Process, Word};
 use playground_engine::prelude::*;
 use playground_engine::protocol::Past;
 use playground_engine::toolkit::pictures::fitting;
-use playground_engine::view::{Annotations, Epoch};
+use playground_engine::view::{Epoch, Frame};
 
-pub(super) fn annotate(protocol: &Clocks, past: &Past<'_, Clocks>, annotations: &mut Annotations) {
+pub(super) fn annotate(protocol: &Clocks, past: &Past<'_, Clocks>, frame: &mut Frame) {
     for (id, Cell::Up(Process { disk, .. }) | Cell::Down(disk)) in past.nodes.iter() {
-        let card = annotations.card(id);
+        let card = frame.card_mut(id);
         card.epoch = Some(Epoch::new(format!("Lamport {}", disk.lamport), None, false));
         card.value = match past.nodes.state(id).map_or(&[][..], |process| &process.kept_back) {
             [] => {

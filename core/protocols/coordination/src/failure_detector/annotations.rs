@@ -7,7 +7,7 @@ use playground_engine::prelude::*;
 use playground_engine::protocol::Past;
 use playground_engine::rule::Weight;
 use playground_engine::toolkit::pictures::fitting;
-use playground_engine::view::{Annotations, StepSubject};
+use playground_engine::view::{Frame, StepSubject};
 
 /// Returns the observer and peer if the current step changes whether that peer is suspected.
 /// For routine steps, returns the first running node as the observer, so that the figure does not keep switching between nodes.
@@ -22,13 +22,13 @@ pub(super) fn subject(past: &Past<'_, FailureDetector>) -> StepSubject {
 }
 
 /// Labels each running node with the peers that its timeout or phi detector suspects or, if there are none, with its stored data.
-pub(super) fn annotate(past: &Past<'_, FailureDetector>, annotations: &mut Annotations) {
+pub(super) fn annotate(past: &Past<'_, FailureDetector>, frame: &mut Frame) {
     for (id, node) in past.nodes.up() {
         let suspects: Vec<_> =
             node.peers.iter().filter(|peer| peer.suspected != [false; 2]).map(|peer| peer.node).collect();
         let orders: Vec<_> =
             Key::ALL.iter().filter_map(|key| Some(order(*key, node.data.get(*key)?.value))).collect();
-        annotations.card(id).value = match (suspects.len(), orders.len()) {
+        frame.card_mut(id).value = match (suspects.len(), orders.len()) {
             (0, 0) => "suspects nobody".into(),
             (0, count) => fitting(orders.join(", ")).unwrap_or_else(|| format!("stores {count} orders")),
             (count, _) if !node.peers.iter().any(|peer| peer.is_suspected(Detector::Phi)) => {

@@ -108,7 +108,7 @@ impl Protocol for FailureDetector {
         figures: |protocol, past| vec![figure::figure(protocol, past)],
         figure_steps: figure::steps,
         subject: |_, past| annotations::subject(past),
-        annotate: |_, past, annotations| annotations::annotate(past, annotations),
+        annotate: |_, past, frame| annotations::annotate(past, frame),
         message_label: |_, msg, _| Some(annotations::label(msg)),
         ghost_panel: |_, Shown(ghost)| Some(view::false_suspicions(ghost)),
         overview: |protocol, nodes, _| protocol.overview_of(nodes),

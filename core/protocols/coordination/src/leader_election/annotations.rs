@@ -8,7 +8,7 @@ use playground_engine::prelude::*;
 use playground_engine::protocol::{Past, PastStep};
 use playground_engine::toolkit::pictures::{as_node, value_in};
 use playground_engine::toolkit::timeline::rounded;
-use playground_engine::view::{Annotations, Arrangement, Epoch, StepSubject};
+use playground_engine::view::{Arrangement, Epoch, Frame, StepSubject};
 
 /// Returns the node that most recently acted, or whose lease request the store most recently handled.
 /// Steps are identified by node because elections are not numbered.
@@ -21,20 +21,16 @@ pub(super) fn subject(protocol: &LeaderElection, past: &Past<'_, LeaderElection>
     past.steps.iter().rev().find_map(node).map(|id| StepSubject::new("node", id)).unwrap_or_default()
 }
 
-pub(super) fn annotate(
-    protocol: &LeaderElection,
-    past: &Past<'_, LeaderElection>,
-    annotations: &mut Annotations,
-) {
+pub(super) fn annotate(protocol: &LeaderElection, past: &Past<'_, LeaderElection>, frame: &mut Frame) {
     let ids = (0..protocol.nodes).map(NodeId::at);
     if protocol.algorithm == Algorithm::Lease {
-        annotate_leases(protocol, past, annotations);
+        annotate_leases(protocol, past, frame);
     } else if protocol.algorithm == Algorithm::Ring && protocol.nodes > 1 {
-        annotations.links = ids.clone().map(|id| (id, protocol.next(id))).collect();
+        frame.annotations.links = ids.clone().map(|id| (id, protocol.next(id))).collect();
     }
     for id in ids {
         let Cell::Down(Disk::Node((_, number))) = past.nodes.cell(id) else { continue };
-        let card = annotations.card(id);
+        let card = frame.card_mut(id);
         let last = past.states(id).into_iter().rfind(|(_, cell)| matches!(cell, Cell::Up(_)));
         if matches!(last, Some((_, Cell::Up(State::Node(Node { part: Part::Leads, .. }))))) {
             card.role = "was leader".into();
@@ -46,23 +42,19 @@ pub(super) fn annotate(
 }
 
 /// Labels the store with the current lease holder, and each leader with the status of its lease according to its own clock.
-fn annotate_leases(
-    protocol: &LeaderElection,
-    past: &Past<'_, LeaderElection>,
-    annotations: &mut Annotations,
-) {
+fn annotate_leases(protocol: &LeaderElection, past: &Past<'_, LeaderElection>, frame: &mut Frame) {
     let store = protocol.store();
     let left_us = |id, until: LocalTime| {
         until.0.saturating_sub(past.now.us().saturating_add_signed(past.nodes.clock_error_us(id)))
     };
     let holder =
         given(protocol, past.nodes).filter(|lease| left_us(store, lease.until) > 0).map(|lease| lease.node);
-    annotations.arrangement = Arrangement::Above(store);
-    annotations.card(store).value =
+    frame.annotations.arrangement = Arrangement::Above(store);
+    frame.card_mut(store).value =
         holder.map_or("lease is free".into(), |id| format!("{} has the lease", past.name(id)));
     for (id, state) in past.nodes.up() {
         let State::Node(Node { part: Part::Leads, lease: Some(lease), .. }) = state else { continue };
-        let (card, left_us) = (annotations.card(id), left_us(id, lease.until));
+        let (card, left_us) = (frame.card_mut(id), left_us(id, lease.until));
         card.epoch = Some(Epoch::new("lease".into(), None, holder != Some(id) || left_us == 0));
         card.value = match left_us {
             0 => "lease ran out".into(),

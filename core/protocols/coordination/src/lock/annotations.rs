@@ -7,7 +7,7 @@ use super::{Disk, Lock, Part, rules};
 use playground_engine::prelude::*;
 use playground_engine::protocol::{Past, PastStep, Tone};
 use playground_engine::toolkit::pictures::{as_node, value_in};
-use playground_engine::view::{Annotations, Counter, Epoch, NodeCard, StepSubject};
+use playground_engine::view::{Counter, Epoch, Frame, NodeCard, StepSubject};
 
 /// Returns the lock and client involved in the most recent step that concerns a lock.
 pub(super) fn subject(protocol: &Lock, past: &Past<'_, Lock>) -> StepSubject {
@@ -27,10 +27,10 @@ pub(super) fn claim(past: &Past<'_, Lock>) -> Option<(NodeId, Item)> {
     Some((as_node(past.subject.value("client"))?, *lock))
 }
 
-pub(super) fn annotate(protocol: &Lock, past: &Past<'_, Lock>, annotations: &mut Annotations) {
-    annotations.phases = phases(protocol, past);
+pub(super) fn annotate(protocol: &Lock, past: &Past<'_, Lock>, frame: &mut Frame) {
+    frame.annotations.phases = phases(protocol, past);
     for (id, cell) in past.nodes.iter() {
-        let card = annotations.card(id);
+        let card = frame.card_mut(id);
         match cell {
             Cell::Up(Part::Client(client)) => *card = client_card(protocol, past, id, client),
             Cell::Up(Part::Service(Service { leases, .. })) | Cell::Down(Disk::Service(leases)) => {

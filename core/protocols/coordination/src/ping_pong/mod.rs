@@ -9,7 +9,7 @@ mod figure;
 
 use playground_engine::prelude::*;
 use playground_engine::protocol::Past;
-use playground_engine::view::{Annotations, Arrangement, Epoch, StepSubject};
+use playground_engine::view::{Arrangement, Epoch, Frame, StepSubject};
 
 params! {
     /// The protocol and its parameters.
@@ -194,10 +194,10 @@ impl PingPong {
         ball.or(current).map(|ball| StepSubject::new("ball", ball)).unwrap_or_default()
     }
 
-    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        annotations.arrangement = Arrangement::Line;
+    fn annotate(&self, past: &Past<'_, Self>, frame: &mut Frame) {
+        frame.annotations.arrangement = Arrangement::Line;
         for (id, state) in past.nodes.up() {
-            let card = annotations.card(id);
+            let card = frame.card_mut(id);
             card.epoch = Some(Epoch::new(format!("rally {}", state.rally), None, false));
             card.value = if id == SERVER { format!("{} completed", state.completed) } else { String::new() };
         }

@@ -6,7 +6,7 @@ use super::{Part, Retry};
 use playground_engine::protocol::{Past, PastStep};
 use playground_engine::toolkit::busy_server::Msg;
 use playground_engine::toolkit::pictures::{as_node, server_card, value_in};
-use playground_engine::view::{Annotations, StepSubject};
+use playground_engine::view::{Frame, StepSubject};
 
 /// Returns the ticket order that `step` concerns.
 pub(super) fn order_of(step: &PastStep<Retry>) -> Option<OrderId> {
@@ -33,9 +33,9 @@ pub(super) fn current_order(past: &Past<'_, Retry>) -> Option<OrderId> {
     Some((as_node(past.subject.value("client"))?, number as u32))
 }
 
-pub(super) fn annotate(protocol: &Retry, past: &Past<'_, Retry>, annotations: &mut Annotations) {
+pub(super) fn annotate(protocol: &Retry, past: &Past<'_, Retry>, frame: &mut Frame) {
     for (id, part) in past.nodes.up() {
-        let card = annotations.card(id);
+        let card = frame.card_mut(id);
         match part {
             Part::Server(server) => *card = server_card(&server.busy),
             Part::Client(client) => {

@@ -7,7 +7,7 @@ use super::state::{Key, Pair};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::Past;
 use playground_engine::value::{Phrase, Say, Value};
-use playground_engine::view::{Annotations, Epoch, Rank, StepSubject};
+use playground_engine::view::{Epoch, Frame, Rank, StepSubject};
 
 /// Returns the two replicas that the current step concerns. During a hash tree comparison, the initiator comes first.
 pub(super) fn subject(past: &Past<'_, AntiEntropy>) -> StepSubject {
@@ -34,11 +34,11 @@ pub(super) fn replicas(past: &Past<'_, AntiEntropy>) -> [NodeId; 2] {
     }
 }
 
-pub(super) fn annotate(past: &Past<'_, AntiEntropy>, annotations: &mut Annotations) {
+pub(super) fn annotate(past: &Past<'_, AntiEntropy>, frame: &mut Frame) {
     for (id, _) in past.nodes.iter() {
         let store = store(past.nodes, id);
         let pairs: Vec<_> = Key::ALL.iter().filter_map(|key| Some(Pair(*key, store.get(*key)?))).collect();
-        let card = annotations.card(id);
+        let card = frame.card_mut(id);
         (card.rank, card.value) = (Rank::Plain, past.nodes.say(brief(&pairs)));
         if let [Pair(_, entry)] = pairs[..] {
             card.epoch = Some(Epoch::new(past.nodes.say(("version ", entry.version)), None, false));

@@ -63,7 +63,7 @@ impl Protocol for AntiEntropy {
         figures: |protocol, past| vec![figure::figure(protocol, past)],
         figure_steps: |_| figure::STEPS,
         subject: |_, past| annotations::subject(past),
-        annotate: |_, past, annotations| annotations::annotate(past, annotations),
+        annotate: |_, past, frame| annotations::annotate(past, frame),
         message_label: |_, msg, roster| Some(annotations::message_label(msg).say(roster)),
         overview: Self::overview,
         gauges: &[view::HELD],

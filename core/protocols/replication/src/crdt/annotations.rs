@@ -6,12 +6,12 @@ use super::message::Msg;
 use super::properties::replica;
 use playground_engine::protocol::Past;
 use playground_engine::value::{Phrase, Say};
-use playground_engine::view::Annotations;
+use playground_engine::view::Frame;
 
 /// Maximum number of characters of a value shown in a node or message label; the figure shows the full value.
 const LETTERS_MAX: usize = 12;
 
-pub(super) fn annotate(protocol: &Crdt, past: &Past<'_, Crdt>, annotations: &mut Annotations) {
+pub(super) fn annotate(protocol: &Crdt, past: &Past<'_, Crdt>, frame: &mut Frame) {
     let name = match protocol.kind {
         Kind::OrSet | Kind::GSet | Kind::TwoPhaseSet => "set: ",
         Kind::GCounter | Kind::PnCounter => "count: ",
@@ -21,7 +21,7 @@ pub(super) fn annotate(protocol: &Crdt, past: &Past<'_, Crdt>, annotations: &mut
         Kind::LwwMap => "",
     };
     for (id, _) in past.nodes.iter() {
-        let (replica, card) = (replica(past.nodes, id), annotations.card(id));
+        let (replica, card) = (replica(past.nodes, id), frame.card_mut(id));
         let value = replica.data.as_ref().map_or_else(|| Data::of(protocol.kind).phrase(), Say::phrase);
         card.value = past.nodes.say(brief(name, &value));
         if !replica.bits.early.is_empty() {

@@ -5,7 +5,7 @@ use super::message::Msg;
 use super::state::{Known, Node, Topic};
 use playground_engine::protocol::{Cell, Past, Tone};
 use playground_engine::value::{Phrase, Say};
-use playground_engine::view::{Annotations, Epoch, Rank, StepSubject};
+use playground_engine::view::{Epoch, Frame, Rank, StepSubject};
 
 /// The `StepSubject` key for the gossip topic that a step concerns.
 const TOPIC: &str = "update on";
@@ -27,7 +27,7 @@ pub(super) fn subject(past: &Past<'_, Gossip>) -> StepSubject {
 }
 
 /// Labels each node with its version and value of the topic that the current step concerns.
-pub(super) fn annotate(past: &Past<'_, Gossip>, annotations: &mut Annotations) {
+pub(super) fn annotate(past: &Past<'_, Gossip>, frame: &mut Frame) {
     let Some(&topic) = Topic::ALL.iter().find(|topic| past.subject.value(TOPIC) == Some((**topic).into()))
     else {
         return;
@@ -37,7 +37,7 @@ pub(super) fn annotate(past: &Past<'_, Gossip>, annotations: &mut Annotations) {
     let newest = newest(past, topic);
     for (id, cell) in past.nodes.iter() {
         let Known { version, news, is_hot, .. } = known(cell, topic);
-        let card = annotations.card(id);
+        let card = frame.card_mut(id);
         card.rank = Rank::Plain;
         if version < newest && Topic::ALL.iter().any(|topic| known(cell, *topic).version > 0) {
             // The node is infected, but not with the update that the step is about.

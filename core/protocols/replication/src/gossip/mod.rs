@@ -65,7 +65,7 @@ impl Protocol for Gossip {
     };
     const VIEWS: Views<Self> = Views {
         subject: |_, past| annotations::subject(past),
-        annotate: |_, past, annotations| annotations::annotate(past, annotations),
+        annotate: |_, past, frame| annotations::annotate(past, frame),
         message_label: |_, msg, roster| Some(annotations::message_label(msg).say(roster)),
         // A message that carries an update has the colour of the infected nodes. Other messages are grey.
         message_look: |_, msg| {

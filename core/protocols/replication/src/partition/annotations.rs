@@ -9,7 +9,7 @@ use playground_engine::id::NodeId;
 use playground_engine::protocol::{Cell, Past, Tone};
 use playground_engine::trace::Why;
 use playground_engine::value::{Phrase, Say, Value};
-use playground_engine::view::{Annotations, Counter, Epoch, Rank, StepSubject};
+use playground_engine::view::{Counter, Epoch, Frame, Rank, StepSubject};
 
 /// The `StepSubject` key for the write that a step concerns, which is identified by its value.
 pub(super) const WRITE: &str = "write of";
@@ -38,10 +38,10 @@ pub(super) fn is_superseded(protocol: &Partition, past: &Past<'_, Partition>, id
         && servers.any(|server| server.leads() && Some(server.disk.epoch) > epoch)
 }
 
-pub(super) fn annotate(protocol: &Partition, past: &Past<'_, Partition>, annotations: &mut Annotations) {
+pub(super) fn annotate(protocol: &Partition, past: &Past<'_, Partition>, frame: &mut Frame) {
     let server = |id| past.nodes.playing::<Box<Server>>(id);
     for (id, _) in past.nodes.iter() {
-        let card = annotations.card(id);
+        let card = frame.card_mut(id);
         card.value = past
             .nodes
             .playing::<Client>(id)

@@ -10,7 +10,7 @@ use playground_engine::toolkit::client::{Answered, Client, ReplyOutcome};
 use playground_engine::toolkit::labels;
 use playground_engine::toolkit::registers::{Answer, Call, KEYS};
 use playground_engine::value::{Phrase, Say};
-use playground_engine::view::{Annotations, Counter, Epoch, NodeCard, PhaseTrack, Rank, StepSubject};
+use playground_engine::view::{Counter, Epoch, Frame, NodeCard, PhaseTrack, Rank, StepSubject};
 
 /// Returns the view, and the log entry if any, that the current step's explanation refers to. Defaults to the latest view.
 pub(super) fn subject(protocol: &PrimaryBackup, past: &Past<'_, PrimaryBackup>) -> StepSubject {
@@ -26,16 +26,12 @@ pub(super) fn subject(protocol: &PrimaryBackup, past: &Past<'_, PrimaryBackup>) 
     StepSubject::new("view", value("view").unwrap_or(latest.into()))
 }
 
-pub(super) fn annotate(
-    protocol: &PrimaryBackup,
-    past: &Past<'_, PrimaryBackup>,
-    annotations: &mut Annotations,
-) {
+pub(super) fn annotate(protocol: &PrimaryBackup, past: &Past<'_, PrimaryBackup>, frame: &mut Frame) {
     let in_force = protocol.in_force(past.nodes);
     let epoch =
         |view: u32| (view > 0).then(|| Epoch::new(format!("view {view}"), None, view < in_force.number));
     for (id, _) in past.nodes.iter() {
-        let card = annotations.card(id);
+        let card = frame.card_mut(id);
         *card = NodeCard::new("client");
         if protocol.servers().has(id) {
             let (role, rank) = protocol.role(past, id);
@@ -64,7 +60,7 @@ pub(super) fn annotate(
         None if past.nodes.state(in_force.primary).is_none() => (Some(2), " (primary down)"),
         None => (Some(2), ""),
     };
-    annotations.phases =
+    frame.annotations.phases =
         (view > 0).then(|| PhaseTrack { title: format!("view {view}{remark}"), phases: PHASES, current });
 }
 

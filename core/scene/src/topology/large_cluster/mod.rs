@@ -74,10 +74,11 @@ impl Cluster<'_> {
     }
 
     /// Draws a ring around the node that took the step, and a label that says what the node did. `width` is the drawing's width.
-    pub fn actor(&self, annotations: &Annotations, width: f64) -> Option<Shape> {
+    /// The label names the timer or command that caused the step only if `tells_step` is set.
+    pub fn actor(&self, tells_step: bool, width: f64) -> Option<Shape> {
         let step = self.frame.last.as_ref().filter(|step| step.kind != StepKind::Dropped)?;
         let node = self.frame.nodes.get(step.node?.index())?;
-        let text = match (&annotations.step_cause, step.kind) {
+        let text = match (self.frame.annotations.step_cause.as_ref().filter(|_| tells_step), step.kind) {
             (Some(cause), _) => format!("{}, {cause}", node.name),
             (None, StepKind::Delivered | StepKind::Fired) => step.title.plain(),
             (None, _) => node.name.clone(),

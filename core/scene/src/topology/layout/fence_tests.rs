@@ -12,7 +12,7 @@ use playground_engine::action::{Command, CutFate, Ways};
 use playground_engine::id::NodeId;
 use playground_engine::recipe::Recipe;
 use playground_engine::session::Session;
-use playground_engine::view::{Annotations, CutLink, Frame, Lens, MemberKind};
+use playground_engine::view::{CutLink, Frame, Lens, MemberKind};
 
 /// A simple seeded random number generator.
 struct Rng(u64);
@@ -46,7 +46,7 @@ fn cuts(rng: &mut Rng, frame: &Frame) -> Vec<CutLink> {
 }
 
 fn stage(frame: &Frame, placement: Placement, w: f64, h: f64) -> Geometry {
-    Geometry::of(frame, &Annotations::default(), placement, w, h)
+    Geometry::of(frame, frame.annotations.topology_place, placement, w, h)
 }
 
 fn distance_to_fence(fences: &Fences, at: Point) -> f64 {
@@ -278,8 +278,9 @@ fn a_side_in_two_pieces_is_named_by_the_label() {
 #[test]
 fn a_side_is_widened_around_a_link_that_would_cross_the_partition_line() {
     let mut session = find("two-phase-commit").unwrap().scenario("one-no").unwrap().session;
-    let frame = session.frame(&Lens::BARE);
-    let geometry = Geometry::of(&frame, &session.illustrate(&frame).1, Placement::Ring, 490.0, 575.0);
+    let mut frame = session.frame(&Lens::BARE);
+    session.illustrate(&mut frame);
+    let geometry = stage(&frame, Placement::Ring, 490.0, 575.0);
     let side = |name: &str| usize::from(["r2", "r3"].contains(&name));
     let nodes =
         Vec::from_iter(geometry.spots.iter().zip(&frame.nodes).map(|(spot, node)| (*spot, side(&node.name))));

@@ -11,7 +11,7 @@ use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
 use crate::topology::Placement;
 use playground_engine::id::NodeId;
-use playground_engine::view::{Annotations, Frame, MemberKind};
+use playground_engine::view::{Frame, MemberKind, TopologyPlace};
 use std::cell::OnceCell;
 
 /// Maximum number of nodes for which message paths are routed around other nodes.
@@ -36,8 +36,8 @@ pub struct Geometry {
 
 impl Geometry {
     /// Returns the layout of a frame on a stage of this size, with each client on its side of any partition.
-    pub fn of(frame: &Frame, annotations: &Annotations, placement: Placement, w: f64, h: f64) -> Self {
-        let mut geometry = Self::new(&Roster::of(frame, annotations), placement, w, h);
+    pub fn of(frame: &Frame, place: TopologyPlace, placement: Placement, w: f64, h: f64) -> Self {
+        let mut geometry = Self::new(&Roster::of(frame, place), placement, w, h);
         move_clients(&mut geometry, frame);
         geometry
     }

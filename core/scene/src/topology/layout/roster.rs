@@ -4,7 +4,7 @@ use super::card_size::CardSize;
 use crate::geometry::{Point, Rect};
 use crate::{Font, node_name};
 use playground_engine::id::NodeId;
-use playground_engine::view::{Annotations, Arrangement, Frame, MemberKind, TopologyPlace};
+use playground_engine::view::{Arrangement, Frame, MemberKind, TopologyPlace};
 
 /// The input to a cluster's layout: each node's kind and tier, and the arrangement that the protocol asks for.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -23,15 +23,15 @@ pub struct Roster {
 }
 
 impl Roster {
-    /// Collects the kind and layout tier of each node in `frame`.
-    pub fn of(frame: &Frame, annotations: &Annotations) -> Self {
+    /// Collects the kind and layout tier of each node in `frame`. `place` is the place that the front end gives the topology.
+    pub fn of(frame: &Frame, place: TopologyPlace) -> Self {
         Self {
             members: frame.nodes.iter().map(|node| (node.kind, node.band)).collect(),
-            arrangement: annotations.arrangement,
-            rows: annotations.rows.clone(),
-            unused: annotations.unused.clone(),
-            has_band: annotations.unsimulated.is_some(),
-            place: annotations.topology_place,
+            arrangement: frame.annotations.arrangement,
+            rows: frame.annotations.rows.clone(),
+            unused: frame.annotations.unused.clone(),
+            has_band: frame.annotations.unsimulated.is_some(),
+            place,
             name_width: node_name::widest(frame.nodes.iter().map(|node| &node.name), Font::SMALL.bold())
                 as u16,
         }

@@ -16,7 +16,7 @@ pub(in crate::components::page) fn NodeRow() -> Html {
     let button = |node: &NodeFrame| {
         let is_selected = scene.selection == Selection::Node(node.id);
         let selection = if is_selected { Selection::Nothing } else { Selection::Node(node.id) };
-        let card = scene.annotations.cards.get(node.id.index());
+        let card = node.card.as_deref();
         html! {
             <button type="button" class="button" aria-pressed={is_selected.to_string()}
                 onclick={scene.dispatcher.callback(LayoutAction::Select(selection))}>

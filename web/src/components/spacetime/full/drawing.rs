@@ -43,7 +43,7 @@ pub(super) fn Drawing(&DrawingProps { size, stamps, is_to_scale }: &DrawingProps
     });
     let columns = Columns::around(&ordered, step, size.0);
     let painted =
-        use_memo((source, head, columns, size, is_to_scale, Story::of(&scene.annotations)), |(.., story)| {
+        use_memo((source, head, columns, size, is_to_scale, Story::of(&scene.frame)), |(.., story)| {
             let page = RunPage::new(scene.meta, &scene.frame, story, &ordered, columns, size, is_to_scale);
             let messages: Vec<_> = page.messages.iter().map(|(.., shape)| paint::shape(shape)).collect();
             let events: Vec<_> = page.events.iter().map(|(.., shape)| paint::shape(shape)).collect();

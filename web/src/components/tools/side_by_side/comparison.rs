@@ -9,7 +9,7 @@ use gloo_timers::callback::Timeout;
 use playground_course::side_by_side::Alignment;
 use playground_engine::recipe::Recipe;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Findings, Frame, Lens};
+use playground_engine::view::{Findings, Frame, Lens};
 use playground_service::address::Target;
 use playground_service::compare::difference::{FirstDifference, Report, Request};
 use playground_service::{Status, Task};
@@ -41,7 +41,6 @@ impl PartialEq for Comparison {
 pub(super) struct Snapshot {
     pub(super) frame: Rc<Frame>,
     pub(super) figures: Rc<Vec<Figure>>,
-    pub(super) annotations: Rc<Annotations>,
     pub(super) findings: Rc<Findings>,
     /// The number of unanswered requests.
     pub(super) unanswered: usize,
@@ -64,11 +63,10 @@ impl Comparison {
     pub(super) fn snapshot(&self, side: usize, step: u64) -> Snapshot {
         let mut session = self.sessions[side].borrow_mut();
         session.seek(step);
-        let frame = session.frame(&Lens::default());
-        let (figures, annotations) = session.illustrate(&frame);
+        let mut frame = session.frame(&Lens::default());
+        let figures = session.illustrate(&mut frame);
         Snapshot {
             frame: Rc::new(frame),
-            annotations: Rc::new(annotations),
             findings: Rc::new(session.findings()),
             unanswered: session.stored_unanswered_requests().0.len(),
             figures: Rc::new(figures),

@@ -86,7 +86,8 @@ fn use_side_scene(props: &SideProps) -> Scene {
     let meta = session.borrow().meta();
     Scene {
         frame: frame.clone(),
-        annotations: props.snapshot.annotations.clone(),
+        topology_place: frame.annotations.topology_place,
+        tells_step: true,
         narrated_frame: frame.clone(),
         meta,
         session,

@@ -116,7 +116,7 @@ fn the_inspector_shows_the_history_and_the_unacknowledged_updates() {
 #[test]
 fn the_label_of_a_read_says_that_its_number_is_a_key() {
     let mut session = play_system("chain; s3 reads 0");
-    let frame = session.frame(&Lens::BARE);
-    let (_, topology) = session.illustrate(&frame);
-    assert_eq!(topology.step_cause.as_deref(), Some("user: read key 0"));
+    let mut frame = session.frame(&Lens::BARE);
+    session.illustrate(&mut frame);
+    assert_eq!(frame.annotations.step_cause.as_deref(), Some("user: read key 0"));
 }

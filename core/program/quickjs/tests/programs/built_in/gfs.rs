@@ -168,9 +168,10 @@ fn pushes_carry_data_and_forwards_do_not() {
         [("c1 appends B", vec![true]), ("c1 appends B; until s1 -> s3 forward", vec![false; 2])]
     {
         let mut session = play_system(&format!("gfs; {APPEND}; {lines}"));
-        let frame = session.frame(&Lens::BARE);
-        let looks = session.illustrate(&frame).1.message_looks;
-        assert_eq!(Vec::from_iter(looks.iter().flatten().map(|look| look.is_data)), expected);
+        let mut frame = session.frame(&Lens::BARE);
+        session.illustrate(&mut frame);
+        let looks = frame.flights.iter().filter_map(|flight| flight.look);
+        assert_eq!(Vec::from_iter(looks.map(|look| look.is_data)), expected);
     }
 }
 

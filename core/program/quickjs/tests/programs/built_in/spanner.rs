@@ -102,10 +102,10 @@ fn an_uncertainty_of_seconds_only_costs_time() {
 #[test]
 fn the_stage_shows_paxos_groups_time_masters_and_a_false_claim() {
     let mut session = play_system("spanner; with epsilon 20, offset 80");
-    let frame = session.frame(&Lens::BARE);
-    let (figures, topology) = session.illustrate(&frame);
-    assert_eq!([topology.cards[0].replicas, topology.cards[1].replicas], [3, 3]);
-    assert_eq!(topology.unsimulated.unwrap().text, "time masters (GPS, atomic clocks): ε = 20 ms");
+    let mut frame = session.frame(&Lens::BARE);
+    let figures = session.illustrate(&mut frame);
+    assert_eq!([frame.nodes[0].card().replicas, frame.nodes[1].card().replicas], [3, 3]);
+    assert_eq!(frame.annotations.unsimulated.unwrap().text, "time masters (GPS, atomic clocks): ε = 20 ms");
     assert_eq!(figures[0].title, "In true time, with a claimed ε of 20 ms");
     assert_eq!(figures[0].conclusion, "The claim is false: the clock of s1 is off by 80 ms, more than ε.");
 }

@@ -285,8 +285,12 @@ fn show_figure_prints_the_cycle_of_a_schedule() {
 #[test]
 fn the_doctors_messages_are_labelled_with_their_names() {
     let mut session = play_system("transactions; c1 leaves x; step");
-    let frame = session.frame(&playground_core::view::Lens::BARE);
-    assert_eq!(session.illustrate(&frame).1.message_labels, ["Alice on call"]);
+    let mut frame = session.frame(&playground_core::view::Lens::BARE);
+    session.illustrate(&mut frame);
+    assert_eq!(
+        Vec::from_iter(frame.flights.iter().filter_map(|flight| flight.label.as_deref())),
+        ["Alice on call"]
+    );
 }
 
 #[test]
@@ -304,11 +308,11 @@ fn a_read_in_flight_has_its_arrow_and_its_version_on_the_card() {
     let mut session = play_system(
         "transactions; with mode snapshot; links take 15 ms; c1 increments x; run 70 ms; c2 increments x; until step 17",
     );
-    let frame = session.frame(&playground_core::view::Lens::BARE);
-    let (figures, topology) = session.illustrate(&frame);
+    let mut frame = session.frame(&playground_core::view::Lens::BARE);
+    let figures = session.illustrate(&mut frame);
     let FigureBody::Graph(graph) = &figures[0].body else { panic!("no graph") };
     assert_eq!(Vec::from_iter(graph.edges.iter().map(|edge| edge.cell.text.as_str())), ["rw"]);
-    assert_eq!(topology.cards[1].role, "older x = 1");
+    assert_eq!(frame.nodes[1].card().role, "older x = 1");
 }
 
 #[test]
@@ -415,16 +419,19 @@ fn the_banks_anomalies_name_the_accounts() {
 fn the_picture_of_an_audit_names_the_accounts_with_or_without_the_parameter() {
     for (switch, role) in [("on", "shard"), ("off", "shard: x = 1")] {
         let mut session = play_system(&format!("transactions; with accounts {switch}; c1 audits; step"));
-        let frame = session.frame(&playground_core::view::Lens::BARE);
-        let (figures, topology) = session.illustrate(&frame);
+        let mut frame = session.frame(&playground_core::view::Lens::BARE);
+        let figures = session.illustrate(&mut frame);
         let FigureBody::Graph(graph) = &figures[0].body else { panic!("no graph") };
         assert_eq!(
             Vec::from_iter(graph.nodes.iter().map(|node| node.cell.text.as_str())),
             ["read checking", "read savings", "commit"]
         );
-        assert_eq!(topology.message_labels, ["checking = 1"]);
-        assert_eq!(topology.cards[1].value, "checking = 1");
-        assert_eq!(topology.cards[1].role, role);
+        assert_eq!(
+            Vec::from_iter(frame.flights.iter().filter_map(|flight| flight.label.as_deref())),
+            ["checking = 1"]
+        );
+        assert_eq!(frame.nodes[1].card().value, "checking = 1");
+        assert_eq!(frame.nodes[1].card().role, role);
     }
 }
 
@@ -456,9 +463,13 @@ fn a_key_has_one_name_if_both_doctors_and_accounts_are_on() {
     for request in ["audits", "leaves x"] {
         let mut session =
             play_system(&format!("transactions; with doctors on, accounts on; c1 {request}; step"));
-        let frame = session.frame(&playground_core::view::Lens::BARE);
-        let (_, topology) = session.illustrate(&frame);
-        assert_eq!(topology.message_labels, ["checking = 1"], "{request}");
-        assert_eq!(topology.cards[1].value, "checking = 1", "{request}");
+        let mut frame = session.frame(&playground_core::view::Lens::BARE);
+        session.illustrate(&mut frame);
+        assert_eq!(
+            Vec::from_iter(frame.flights.iter().filter_map(|flight| flight.label.as_deref())),
+            ["checking = 1"],
+            "{request}"
+        );
+        assert_eq!(frame.nodes[1].card().value, "checking = 1", "{request}");
     }
 }

@@ -11,19 +11,19 @@ use crate::pbft::view::{PHASES, VIEW_PHASES};
 use crate::pbft::{Pbft, rules};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::Past;
-use playground_engine::view::{Annotations, Counter, Epoch, NodeCard, PhaseTrack, Rank, StepSubject, Tone};
+use playground_engine::view::{Counter, Epoch, Frame, NodeCard, PhaseTrack, Rank, StepSubject, Tone};
 
 const CHECKPOINT_PHASES: &[&str] = &["executed", "checkpoint", "stable"];
 const CATCH_UP_PHASES: &[&str] = &["missed", "proof sent", "proof accepted"];
 
 impl Pbft {
     /// Fills in each node's role, view, state and vote counter for the topology picture, and the indicator of the current phase.
-    pub(in crate::pbft) fn annotate_round(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
+    pub(in crate::pbft) fn annotate_round(&self, past: &Past<'_, Self>, frame: &mut Frame) {
         let round = Round::of_step(self, past);
-        annotations.phases = round.track();
-        annotations.routine_timers = &["status"];
+        frame.annotations.phases = round.track();
+        frame.annotations.routine_timers = &["status"];
         let latest = round.latest_view();
-        for (index, card) in annotations.cards.iter_mut().enumerate() {
+        for (index, card) in frame.cards_mut().enumerate() {
             let id = NodeId::at(index);
             card.counters.clear();
             if let Some(disk) = round.disk(id) {

@@ -6,18 +6,17 @@ use crate::raft::state::{Config, Node, Role, Server, ServerSet, Term};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::Tone;
 use playground_engine::toolkit::labels;
-use playground_engine::view::{Annotations, Counter, Epoch, MessageLook, PhaseTrack, StepSubject};
+use playground_engine::view::{Counter, Epoch, Frame, MessageLook, PhaseTrack, StepSubject};
 
 const TERM_PHASES: &[&str] = &["election", "leader elected"];
 const ENTRY_PHASES: &[&str] = &["appended", "majority confirmed", "committed"];
 
 impl Cluster<'_> {
     /// Fills in each node's term, state and quorum counters for the topology picture, and the indicator of the current phase.
-    pub(in crate::raft) fn annotate(&self, annotations: &mut Annotations) {
-        annotations.phases = self.phases();
+    pub(in crate::raft) fn annotate(&self, frame: &mut Frame) {
+        frame.annotations.phases = self.phases();
         for (id, _) in self.past.nodes.iter() {
-            let (card, term) =
-                (annotations.card(id), self.disk(id).map_or(Term(0), |disk| disk.current_term));
+            let (card, term) = (frame.card_mut(id), self.disk(id).map_or(Term(0), |disk| disk.current_term));
             card.epoch =
                 (term.0 > 0).then(|| Epoch::new(format!("term {term}"), Some(tone(term)), self.is_old(term)));
             card.value.clear();

@@ -8,11 +8,11 @@ use crate::quorum::{Quorum, Versions};
 use playground_engine::protocol::{Past, Tone};
 use playground_engine::toolkit::registers::Call;
 use playground_engine::value::{Phrase, Say};
-use playground_engine::view::{Annotations, Counter, NodeCard, PhaseTrack, StepSubject};
+use playground_engine::view::{Counter, Frame, NodeCard, PhaseTrack, StepSubject};
 
-pub(in crate::quorum) fn annotate(quorum: &Quorum, past: &Past<'_, Quorum>, annotations: &mut Annotations) {
+pub(in crate::quorum) fn annotate(quorum: &Quorum, past: &Past<'_, Quorum>, frame: &mut Frame) {
     for (id, _) in past.nodes.iter() {
-        let (card, held) = (annotations.card(id), quorum.store(past.nodes, id));
+        let (card, held) = (frame.card_mut(id), quorum.store(past.nodes, id));
         if quorum.client_at(id).is_some() {
             *card = NodeCard::new("client");
             continue;
@@ -26,7 +26,7 @@ pub(in crate::quorum) fn annotate(quorum: &Quorum, past: &Past<'_, Quorum>, anno
         };
     }
     for (id, client) in clients(past) {
-        annotations.card(id).value = activity(client);
+        frame.card_mut(id).value = activity(client);
     }
     let rounds = rounds::recent(past);
     // A client that has lowered R or W may have enough replies, and still waits for the next one.
@@ -42,11 +42,11 @@ pub(in crate::quorum) fn annotate(quorum: &Quorum, past: &Past<'_, Quorum>, anno
         let (what, tone) = if round.stores { ("acks", Tone::B) } else { ("replies", Tone::A) };
         let counter =
             Counter::new(what, round.replies.iter().map(|(from, _)| *from).collect(), round.needed.into());
-        annotations.card(round.client).counters =
+        frame.card_mut(round.client).counters =
             vec![counter.about(StepSubject::new("client", round.client), tone)];
     }
     let focus = rounds::in_focus(past, &rounds).filter(|_| quorum.versions == Versions::Abd);
-    annotations.phases = focus.map(|round| phases(quorum, past, round));
+    frame.annotations.phases = focus.map(|round| phases(quorum, past, round));
 }
 
 fn phases(quorum: &Quorum, past: &Past<'_, Quorum>, round: &PastRound) -> PhaseTrack {
