@@ -1,7 +1,7 @@
 //! Computes a program's measures and their theory.
 
 use crate::call::query;
-use crate::error::ProgramError;
+use crate::error::{ProgramError, one_line};
 use crate::program::Program;
 use crate::protocol::Interpreted;
 use crate::setup::{check_params, params_json};
@@ -43,7 +43,7 @@ pub(crate) fn complete(
                 },
                 Err(error) => format!("“{key}” fails: {error}."),
             };
-            view.text = program.interner.label(&error);
+            view.text = one_line(&error).into();
             None
         };
         let value = evaluate("value");

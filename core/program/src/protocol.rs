@@ -287,16 +287,14 @@ impl ProgramHooks<Self> for Interpreted {
         draws
     }
 
-    fn pending_goal(&self, id: &str, ghost: &Ghost, nodes: &Nodes<Self>) -> Option<&'static str> {
+    fn pending_goal(&self, id: &str, ghost: &Ghost, nodes: &Nodes<Self>) -> Option<String> {
         let state = (id == LIVENESS).then(|| goal_state_of(self, ghost, nodes))?;
         match state {
             GoalState::Reached => None,
-            GoalState::Undecided => Some(self.interned(&format!(
-                "{}, because {}",
-                state.label(),
-                undecided_goal(self, ghost, nodes)?
-            ))),
-            _ => Some(state.label()),
+            GoalState::Undecided => {
+                Some(format!("{}, because {}", state.label(), undecided_goal(self, ghost, nodes)?))
+            }
+            _ => Some(state.label().to_owned()),
         }
     }
 
@@ -306,10 +304,6 @@ impl ProgramHooks<Self> for Interpreted {
 
     fn has_fifo_links(&self) -> bool {
         self.is_fifo
-    }
-
-    fn interned(&self, text: &str) -> &'static str {
-        self.program.interner.text(text)
     }
 
     fn coverage(&self, nodes: &Nodes<Self>, actor: NodeId) -> Option<ProgramCoverage> {

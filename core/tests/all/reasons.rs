@@ -94,7 +94,7 @@ fn a_contradiction_is_seen() {
         summary: words("n1 would not vote for n2"),
         sentence: words("n1 would not vote for n2"),
         guards,
-        section: "",
+        section: "".into(),
         is_main: false,
     };
     let mut counts = Counts::new();

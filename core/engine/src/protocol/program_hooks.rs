@@ -37,9 +37,6 @@ pub trait ProgramHooks<P: Protocol> {
     /// Returns whether all links keep order, whatever their profiles. A command can still reorder messages.
     fn has_fifo_links(&self) -> bool;
 
-    /// Returns a copy of `text` that lasts as long as the program, for a field of a view that borrows for `'static`.
-    fn interned(&self, text: &str) -> &'static str;
-
     /// Returns coverage data for the most recent handler call at `node`.
     fn coverage(&self, nodes: &Nodes<P>, node: NodeId) -> Option<ProgramCoverage>;
 
@@ -71,7 +68,7 @@ pub trait ProgramHooks<P: Protocol> {
     fn history(&self, ghost: &P::Ghost) -> History;
 
     /// Returns the state of the property `id`, such as “not yet”, if the property is a goal that is not known to be reached.
-    fn pending_goal(&self, id: &str, ghost: &P::Ghost, nodes: &Nodes<P>) -> Option<&'static str>;
+    fn pending_goal(&self, id: &str, ghost: &P::Ghost, nodes: &Nodes<P>) -> Option<String>;
 
     /// Returns the tracks of `show.phases`. Unlike `Views::phases`, they are not part of a frame.
     fn diagram_phases(&self, nodes: &Nodes<P>) -> Vec<PhaseTrack>;

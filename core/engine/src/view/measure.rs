@@ -2,6 +2,7 @@
 
 use super::Curve;
 use crate::base::quantity::Unit;
+use std::borrow::Cow;
 
 /// The measures of a run up to its current step.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -22,7 +23,7 @@ pub struct MeasureView {
     /// The measure's unit.
     pub unit: Unit,
     /// One sentence that defines what is measured.
-    pub text: &'static str,
+    pub text: Cow<'static, str>,
     /// The measured value; `None` while there is nothing to measure.
     pub value: Option<f64>,
     /// The theoretical formula as the source writes it; empty if the source has none.

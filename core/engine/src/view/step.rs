@@ -4,6 +4,7 @@ use super::MarkKind;
 use crate::base::id::{MessageId, NodeId, OperationId};
 use crate::base::sentence::Sentence;
 use crate::base::time::Time;
+use std::borrow::Cow;
 
 /// The id of the rule under which the explanations that a program passes to `node.why` are recorded.
 pub const SENTENCE_RULE: &str = "why";
@@ -119,7 +120,7 @@ pub struct WhyView {
     /// The guards with their values, each holding or not.
     pub guards: Vec<GuardView>,
     /// The citation: `Raft §5.4.1`.
-    pub section: &'static str,
+    pub section: Cow<'static, str>,
     /// Whether this rule explains the step's mark: a loss, an election or a decision.
     pub is_main: bool,
 }

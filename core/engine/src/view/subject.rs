@@ -2,6 +2,7 @@
 
 use crate::base::member::Member;
 use crate::base::value::{Say, Value};
+use std::borrow::Cow;
 
 /// Identifies the request, round or operation that a step concerns, by labelled values such as `view 0, sequence number 2`.
 ///
@@ -9,7 +10,7 @@ use crate::base::value::{Say, Value};
 /// concerns the whole system.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct StepSubject {
-    parts: Vec<(&'static str, Value)>,
+    parts: Vec<(Cow<'static, str>, Value)>,
 }
 
 impl StepSubject {
@@ -20,13 +21,13 @@ impl StepSubject {
 
     /// Appends another labelled value, and returns `self` for chaining.
     #[must_use]
-    pub fn and(mut self, label: &'static str, value: impl Into<Value>) -> Self {
-        self.parts.push((label, value.into()));
+    pub fn and(mut self, label: impl Into<Cow<'static, str>>, value: impl Into<Value>) -> Self {
+        self.parts.push((label.into(), value.into()));
         self
     }
 
     /// Returns the `(label, value)` pairs, in the order in which they were added.
-    pub fn parts(&self) -> &[(&'static str, Value)] {
+    pub fn parts(&self) -> &[(Cow<'static, str>, Value)] {
         &self.parts
     }
 
@@ -49,8 +50,8 @@ impl StepSubject {
     #[must_use]
     pub fn differences(&self, other: &Self) -> Self {
         let differs =
-            |(label, value): &(&str, Value)| other.value(label).is_some_and(|other| other != *value);
-        Self { parts: self.parts.iter().copied().filter(differs).collect() }
+            |(label, value): &&(Cow<'_, str>, Value)| other.value(label).is_some_and(|other| other != *value);
+        Self { parts: self.parts.iter().filter(differs).cloned().collect() }
     }
 
     /// Formats the labelled values as in `view 0, sequence number 2`, replacing node ids with their names from `roster`.

@@ -223,7 +223,7 @@ impl<P: Protocol> AnyWorld for World<P> {
         self.payloads.message(slot).map(|msg| self.label(msg)).unwrap_or_default()
     }
 
-    fn pending_goal(&self, id: &str) -> Option<&'static str> {
+    fn pending_goal(&self, id: &str) -> Option<String> {
         self.protocol.program_hooks()?.pending_goal(id, &self.ghost, &self.nodes)
     }
 
@@ -285,10 +285,6 @@ impl<P: Protocol> AnyWorld for World<P> {
 
     fn level(&self) -> u64 {
         (P::VIEWS.level)(&self.protocol, &self.nodes)
-    }
-
-    fn interned(&self, text: &str) -> &'static str {
-        self.protocol.program_hooks().map_or("", |hooks| hooks.interned(text))
     }
 
     fn crash_effect(&self, node: NodeId) -> Option<&str> {

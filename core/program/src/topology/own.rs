@@ -3,6 +3,7 @@
 use super::{phases, shortened};
 use crate::call::call_for_json;
 use crate::drawn_run;
+use crate::error::one_line;
 use crate::protocol::Interpreted;
 use crate::reader::Reader;
 use crate::state::Msg;
@@ -95,10 +96,7 @@ pub(crate) fn read_subject(protocol: &Interpreted, own: &Reader<'_>) -> Result<S
         let part = own.field(key);
         let node = part.choice(&names(protocol)).ok().map(|index| Value::Node(NodeId::at(index)));
         let value = node.or(json.as_i64().map(Value::Number));
-        subject = subject.and(
-            protocol.program.interner.label(key),
-            value.ok_or_else(|| part.needs("a whole number or a node"))?,
-        );
+        subject = subject.and(one_line(key), value.ok_or_else(|| part.needs("a whole number or a node"))?);
     }
     Ok(subject)
 }

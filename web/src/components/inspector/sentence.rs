@@ -38,9 +38,9 @@ fn citation(why: &WhyView, scene: &Scene) -> Html {
     html! {
         <p class="fine">
             if let Some(line) = line {
-                <button class="name" type="button" onclick={dispatcher.callback(LayoutAction::GoToLine(line))}>{ why.section }</button>
+                <button class="name" type="button" onclick={dispatcher.callback(LayoutAction::GoToLine(line))}>{ &*why.section }</button>
             } else {
-                { why.section }
+                { &*why.section }
             }
         </p>
     }

@@ -182,7 +182,7 @@ mod tests {
             summary: text(content),
             sentence: text(content),
             guards: vec![],
-            section: "§1",
+            section: "§1".into(),
             is_main: false,
         };
         let last = StepView {

@@ -69,7 +69,7 @@ pub(super) fn run(link: &str, since: u64) -> Result<RunMeasures, String> {
         let MeasureView { value, theory, .. } = measure;
         MeasureRow {
             title: measure.title.into(),
-            text: measure.text.into(),
+            text: measure.text.to_string(),
             value: value.map(|value| format_value(measure.unit, value)).unwrap_or_default(),
             formula: measure.formula.into(),
             theory: theory.map(|theory| format_value(measure.unit, theory)).unwrap_or_default(),

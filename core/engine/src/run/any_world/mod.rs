@@ -76,7 +76,7 @@ pub(crate) trait AnyWorld: Send + Sync {
     fn message_look(&self, slot: u32) -> Option<MessageLook>;
     fn phases(&self) -> Vec<PhaseTrack>;
     /// See `ProgramHooks::pending_goal`.
-    fn pending_goal(&self, id: &str) -> Option<&'static str>;
+    fn pending_goal(&self, id: &str) -> Option<String>;
     /// See `ProgramHooks::diagram_phases`. For a system in Rust, the same as [`Self::phases`].
     fn diagram_phases(&self) -> Vec<PhaseTrack>;
     /// Returns the panels about the whole run.
@@ -101,8 +101,6 @@ pub(crate) trait AnyWorld: Send + Sync {
         evidence: &Evidence<'_>,
         disturbances: &Disturbances,
     );
-    /// See `ProgramHooks::interned`. Empty for a system in Rust, which computes no citations.
-    fn interned(&self, text: &str) -> &'static str;
     /// See `ProgramHooks::worded_answer`.
     fn worded_answer(&self, id: crate::base::id::OperationId) -> Option<String>;
     /// See `ProgramHooks::served_failures`.

@@ -77,7 +77,7 @@ impl Session {
             id: measure.id,
             title: measure.title,
             unit: measure.unit,
-            text: measure.text,
+            text: measure.text.into(),
             value: (measure.value)(&evidence),
             formula: measure.theory.map_or("", |theory| theory.formula),
             theory: (measure.theory.filter(|_| self.world.theory_applies(measure.id, &disturbances)))

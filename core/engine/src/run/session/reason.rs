@@ -22,7 +22,7 @@ pub(super) fn why_view(why: &Why, me: NodeId, roster: &[Member]) -> WhyView {
         summary: fill(summary),
         sentence: fill(text),
         guards: guards.iter().enumerate().map(guard_view).collect(),
-        section,
+        section: (*section).into(),
         is_main: false,
     }
 }

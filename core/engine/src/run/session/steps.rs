@@ -274,7 +274,7 @@ pub(super) fn whys(effects: Effects<'_>, me: NodeId, world: &dyn AnyWorld) -> Ve
     }
     for WhyText { index, text, guards, citation } in effects.texts {
         if let Some(citation) = citation {
-            whys[*index].section = world.interned(&citation.section);
+            whys[*index].section = citation.section.clone().into();
         }
         whys[*index].guards.extend_from_slice(guards);
         let WhyView { summary, sentence, .. } = &mut whys[*index];

@@ -122,8 +122,8 @@ fn a_result_is_the_same_alone_in_any_order_and_after_a_program_that_fills_every_
 fn a_program_keeps_its_citations_marks_labels_and_phases_however_many_it_has() {
     let mut session = fill();
     let whys = session.steps(FILLER_STEPS..FILLER_STEPS + 1).remove(0).whys;
-    assert_eq!((whys[0].section, whys[0].weight), ("source 60.0", Weight::Background));
-    assert_eq!((whys[19].section, whys[19].weight), ("source 60", Weight::TurningPoint));
+    assert_eq!((&*whys[0].section, whys[0].weight), ("source 60.0", Weight::Background));
+    assert_eq!((&*whys[19].section, whys[19].weight), ("source 60", Weight::TurningPoint));
     let label = session.marks().last().unwrap().label.clone().unwrap();
     assert_eq!((label.shape, &*label.name), (MarkKind::Decided, "mark 60"));
     assert_eq!(inspector_text(&mut session, "n1").lines().last(), Some("label 60.2.63: 1"));

@@ -118,7 +118,7 @@ fn a_wrong_measure_says_what_is_wrong() {
     let source = program("measures: { a: { value: () => -1 } }");
     let measure = play(&source, "").measures().values.remove(0);
     assert_eq!(
-        (measure.value, measure.text),
+        (measure.value, &*measure.text),
         (None, "“value” returns -1: wanted null, or a number from 0 to 10¹².")
     );
 }
