@@ -9,7 +9,7 @@ use playground_engine::id::NodeId;
 use playground_engine::internal::schedule_operations;
 use playground_engine::protocol::{AT, ArgSpec, Member, OperationSpec, TO};
 use playground_engine::session::{Forecast, Session};
-use playground_engine::view::{Lens, MemberKind, NodeCard, NodeFrame, Rank, Status};
+use playground_engine::view::{Frame, Lens, MemberKind, NodeFrame, Rank, Status};
 use std::collections::BTreeMap;
 
 /// When suggesting arguments, only the first this many nodes, and the operation's own node, are inspected for stored values.
@@ -55,10 +55,10 @@ pub fn task_arguments(session: &Session, node: NodeId, operation: u8) -> Vec<Vec
 /// the doctors on call. The result is the first operation whose declared words appear on a card.
 ///
 /// Returns `None` if the system has no statements, or if no card shows such a word.
-pub fn story_operation(operations: &'static [OperationSpec], cards: &[NodeCard]) -> Option<u8> {
+pub fn story_operation(operations: &'static [OperationSpec], frame: &Frame) -> Option<u8> {
     let statements = schedule_operations(operations)?;
     let is_shown = |word: &str| {
-        cards.iter().any(|card| card.nickname == word || values::words(&card.value).any(|own| own == word))
+        frame.cards().any(|card| card.nickname == word || values::words(&card.value).any(|own| own == word))
     };
     let is_in_story =
         |spec: &OperationSpec| spec.args.iter().flat_map(|arg| arg.declared_words).copied().any(is_shown);

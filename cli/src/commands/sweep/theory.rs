@@ -62,7 +62,7 @@ pub(super) fn print(
     }
     console.report(|report| {
         report.paragraph(STRONG, &format!("{}: {measure}", title(setup.entry, &run)));
-        report.paragraph(FAINT, view.text);
+        report.paragraph(FAINT, &view.text);
         report.paragraph(PLAIN, &format!("Formula: {}", view.formula));
         report.blank();
         report.table(rows.iter().map(|(variant, reading)| {

@@ -57,7 +57,7 @@ mod tests {
     #[test]
     fn an_unread_sentence_gives_way_only_to_a_more_important_outcome() {
         let kinds = [MarkKind::NewTerm, MarkKind::Elected, MarkKind::Decided, MarkKind::Operation];
-        let mark = |(step, kind)| Mark { step, at: Time(0), node: None, kind, number: 0 };
+        let mark = |(step, kind)| Mark { step, at: Time(0), node: None, kind, number: 0, label: None };
         let marks = Vec::from_iter((1..).zip(kinds).map(mark));
         let next =
             |now: usize, shown, is_read| next_outcome(&marks[..now], shown, is_read).map(|own| own.kind);

@@ -47,7 +47,7 @@ pub fn previous(session: &mut Session) -> bool {
     for passed in 0..GROUP_SIZE_MAX {
         let here = session.present();
         let mark = session.previous_mark(MarkSet::ALL);
-        let since = mark.map_or(0, |mark| mark.step);
+        let since = mark.as_ref().map_or(0, |mark| mark.step);
         if let Some(step) = last_phase_between(session, since, here) {
             session.seek(step);
             break;

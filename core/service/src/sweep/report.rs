@@ -122,7 +122,7 @@ pub struct Measure {
 
 impl Measure {
     pub(super) fn new(view: &MeasureView) -> Self {
-        let (id, title, text) = (view.id.into(), view.title.into(), view.text.into());
+        let (id, title, text) = (view.id.into(), view.title.into(), view.text.to_string());
         Self {
             id,
             title,

@@ -115,7 +115,7 @@ pub struct Measure {
     /// Its name.
     title: &'static str,
     /// What is measured.
-    text: &'static str,
+    text: String,
     /// The unit of `value` and `theory`.
     unit: MeasureUnit,
     /// The value, or `null` while there is nothing to measure. It has three decimal places, or four significant digits below 0.1.
@@ -185,7 +185,7 @@ impl From<MeasureView> for Measure {
         Self {
             id: measure.id,
             title: measure.title,
-            text: measure.text,
+            text: measure.text.into_owned(),
             unit: measure.unit.into(),
             value: measure.value,
             formula: Some(measure.formula).filter(|formula| !formula.is_empty()),

@@ -57,7 +57,7 @@ struct Explanation {
     /// The conditions that the node tested.
     guards: Vec<Guard>,
     /// Where the rule is from: `Raft §5.4.1`.
-    citation: &'static str,
+    citation: String,
 }
 
 /// A condition of a rule.
@@ -114,7 +114,7 @@ impl Step {
                 .iter()
                 .map(|guard| Guard { text: guard.text.clone(), holds: guard.holds })
                 .collect(),
-            citation: why.section,
+            citation: why.section.to_string(),
         };
         Self {
             step: step.step,

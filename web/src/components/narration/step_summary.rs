@@ -182,7 +182,7 @@ mod tests {
             summary: text(content),
             sentence: text(content),
             guards: vec![],
-            section: "§1",
+            section: "§1".into(),
             is_main: false,
         };
         let last = StepView {
@@ -197,22 +197,7 @@ mod tests {
             sent: vec![],
             marks: vec![],
         };
-        Frame {
-            step: 1,
-            head: 1,
-            now: Time(0),
-            next_at: None,
-            idle: None,
-            manual: false,
-            twins: vec![],
-            nodes: vec![],
-            flights: vec![],
-            cuts: vec![].into(),
-            phases: vec![],
-            overview: vec![],
-            last: Some(last),
-            verdicts: vec![],
-        }
+        Frame { step: 1, head: 1, last: Some(last), ..Frame::default() }
     }
 
     fn guard(text: &str, holds: bool) -> GuardView {

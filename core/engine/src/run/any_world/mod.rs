@@ -20,8 +20,8 @@ use crate::base::time::Time;
 use crate::kernel::{Flight, Kernel, StepLog};
 use crate::view::figure::Figure;
 use crate::view::{
-    Annotations, AnomalySpec, CutLink, DiskState, ExampleDetails, ExampleSource, Fact, Findings, GoalView,
-    Idle, Lens, MeasureView, MessageLook, NodeFrame, NodeView, Panel, PhaseTrack,
+    AnomalySpec, CutLink, DiskState, ExampleDetails, ExampleSource, Fact, Findings, Frame, GoalView, Idle,
+    Lens, MeasureView, MessageLook, NodeFrame, NodeView, Panel, PhaseTrack,
 };
 use std::any::Any;
 use std::sync::Arc;
@@ -76,7 +76,7 @@ pub(crate) trait AnyWorld: Send + Sync {
     fn message_look(&self, slot: u32) -> Option<MessageLook>;
     fn phases(&self) -> Vec<PhaseTrack>;
     /// See `ProgramHooks::pending_goal`.
-    fn pending_goal(&self, id: &str) -> Option<&'static str>;
+    fn pending_goal(&self, id: &str) -> Option<String>;
     /// See `ProgramHooks::diagram_phases`. For a system in Rust, the same as [`Self::phases`].
     fn diagram_phases(&self) -> Vec<PhaseTrack>;
     /// Returns the panels about the whole run.
@@ -101,8 +101,6 @@ pub(crate) trait AnyWorld: Send + Sync {
         evidence: &Evidence<'_>,
         disturbances: &Disturbances,
     );
-    /// See `ProgramHooks::interned`. Empty for a system in Rust, which computes no citations.
-    fn interned(&self, text: &str) -> &'static str;
     /// See `ProgramHooks::worded_answer`.
     fn worded_answer(&self, id: crate::base::id::OperationId) -> Option<String>;
     /// See `ProgramHooks::served_failures`.
@@ -227,7 +225,7 @@ pub(crate) trait FigureRecorder: Send {
     fn record(&mut self, world: &dyn AnyWorld, command: Option<&Command>);
     /// Forgets the steps up to and including `step`.
     fn forget_until(&mut self, step: u64);
-    /// Builds the figures for the current step of `world`, using the steps recorded after step `since`. Also fills in `annotations`, if given.
+    /// Builds the figures for the current step of `world`, using the steps recorded after step `since`. Also annotates `frame`, if given.
     ///
     /// `reason` is the index, among the rules fired in the current step, of the one that the narration gives as the main reason.
     fn figures(
@@ -236,7 +234,7 @@ pub(crate) trait FigureRecorder: Send {
         since: u64,
         reason: Option<usize>,
         findings: &Findings,
-        annotations: Option<&mut Annotations>,
+        frame: Option<&mut Frame>,
     ) -> Vec<Figure>;
     /// Calls `ProgramHooks::inspect` at the current step of `world`, with the steps recorded after step `since`.
     fn inspect(&self, world: &dyn AnyWorld, since: u64, findings: &Findings, node: &mut NodeFrame) -> bool;

@@ -39,11 +39,11 @@ pub(super) fn Drawing(&DrawingProps { size, stamps, is_to_scale }: &DrawingProps
     let ordered = use_memo(source, |&(_, _, since, until, stamps)| {
         let excerpt = run.session.borrow_mut().diagram_excerpt(since, until);
         let session = run.session.borrow();
-        Ordered::new(excerpt, run.frame.nodes.len(), stamps).labelled(session.marks(), &session.mark_labels())
+        Ordered::new(excerpt, run.frame.nodes.len(), stamps).labelled(session.marks())
     });
     let columns = Columns::around(&ordered, step, size.0);
     let painted =
-        use_memo((source, head, columns, size, is_to_scale, Story::of(&scene.annotations)), |(.., story)| {
+        use_memo((source, head, columns, size, is_to_scale, Story::of(&scene.frame)), |(.., story)| {
             let page = RunPage::new(scene.meta, &scene.frame, story, &ordered, columns, size, is_to_scale);
             let messages: Vec<_> = page.messages.iter().map(|(.., shape)| paint::shape(shape)).collect();
             let events: Vec<_> = page.events.iter().map(|(.., shape)| paint::shape(shape)).collect();
