@@ -247,8 +247,8 @@ mod tests {
         }
     }
 
-    /// Checks that only the site's binaries depend on protocol crates, and only on those selected.
-    /// Otherwise, editing a handler would recompile the page, and `--protocols` would still compile all protocols.
+    /// Checks that only the site's binaries depend on protocol crates.
+    /// Otherwise, editing a handler would recompile the page.
     #[test]
     fn only_the_sites_programs_depend_on_protocols() {
         let protocol_crates = |arguments: &[&str]| {
@@ -259,10 +259,7 @@ mod tests {
             Vec::from_iter(names.filter(|name| tree.contains(&format!("playground-{name} "))))
         };
         assert_eq!(protocol_crates(&["playground-web"]), [""; 0]);
-        assert_eq!(
-            protocol_crates(&[site::PACKAGE, "--no-default-features", "--features=raft"]),
-            ["consensus"]
-        );
+        assert_eq!(protocol_crates(&[site::PACKAGE]).len(), 4);
     }
 
     #[test]

@@ -136,7 +136,7 @@ fn an_exploration_finds_a_twin_and_its_link_shows_it() {
         "violations",
     ];
     assert_eq!(keys(found), expected);
-    assert_eq!((&found["complete"], &found["distinct"]), (&Value::Bool(false), &Value::from(8_811)));
+    assert_eq!((&found["complete"], &found["distinct"]), (&Value::Bool(false), &Value::from(8_812)));
     let violation = &found["violations"][0];
     assert_eq!((&violation["property"], &violation["steps"]), (&"election-safety".into(), &Value::from(8)));
     let recipe = Recipe::from_link(violation["link"].as_str().unwrap()).unwrap();

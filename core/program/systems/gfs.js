@@ -918,6 +918,7 @@ export default {
       title: "Lossy links between replicas",
       caption:
         "A tenth of the messages between replicas are lost. A lost write or confirmation uses up an offset.",
+      seed: 5,
       run: `links between s1 and s2 lose 10 %
         links between s1 and s3 lose 10 %
         links between s2 and s3 lose 10 %

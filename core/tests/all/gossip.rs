@@ -36,7 +36,7 @@ fn residue(rebuffs: u64, interest: u64) -> (u64, Option<u64>) {
 #[test]
 fn as_many_never_hear_a_rumour_as_the_paper_says() {
     let found = [0, 1, 2, 3].map(|interest| [1, 2, 3].map(|rebuffs| residue(rebuffs, interest)));
-    assert_eq!(found[1].map(|(_, theory)| theory), [203, 59, 19].map(Some), "equation (1)");
+    assert_eq!(found[1].map(|(_, theory)| theory), [203, 60, 20].map(Some), "equation (1)");
     assert_eq!(
         found.map(|row| row.map(|(mean, _)| mean)),
         [[199, 61, 21], [199, 60, 17], [983, 211, 63], [983, 340, 63]],
@@ -74,7 +74,7 @@ fn the_residue_has_the_formula_of_its_setting_or_none() {
     };
     for interest in ["blind, counter", "blind, coin"] {
         let found = [1, 2, 3].map(|rebuffs| theory(&format!("interest \"{interest}\", rebuffs {rebuffs}")));
-        assert_eq!(found, [None, Some(203), Some(59)], "{interest}");
+        assert_eq!(found, [None, Some(203), Some(60)], "{interest}");
     }
     assert_eq!(["rebuffs 1", "rebuffs 1, fanout 2"].map(theory), [Some(203), None]);
 }

@@ -115,7 +115,7 @@ fn a_client_without_service_lowers_availability_by_its_share_of_the_time() {
     // The other clients of Raft also wait, for over a second, until they have found the new leader.
     for (header, wanted) in [
         ("quorum\nwith w 3, r 3, load-ms 200", [799, 4_823]),
-        ("raft\nwith client-load-ms 200", [674, 5_000]),
+        ("raft\nwith client-load-ms 200", [675, 5_000]),
     ] {
         let text = format!("protocol {header}, n 5, clients 3\nrun 3 s\ncut n1, n2, c1 | others\nrun 5 s");
         let session = &play_to_end(&text);

@@ -76,7 +76,7 @@ const STATE: &[(&str, &str, &str)] = &[
         "UNSAVED",
         "It stands in for the browser's storage, and no run reads it.",
     ),
-    ("web/src/protocols/listing.rs", "INCLUDED", "It is set once, when the page or the worker starts."),
+    ("web/src/protocols/listing.rs", "LISTED", "It is set once, when the page or the worker starts."),
     ("web/src/protocols/mod.rs", "LOADED", PARTS),
     ("web/src/protocols/mod.rs", "PROGRAMS", PROGRAMS),
     ("web/src/protocols/mod.rs", "PROGRAM_CODE", PARTS),

@@ -104,7 +104,7 @@ fn each_way_to_be_wrong_has_its_own_sentence() {
     is(&good.replace("ABAC", "ABAD"), "checksum does not fit");
     is("v1.AA", "cut short");
     is(&with_checksum(b"\x09ping"), "cut short");
-    is(&with_checksum(&[payload(&Recipe::new("ping-pong")), vec![0; 3]].concat()), "3 bytes follow the run");
+    is(&with_checksum(&[Recipe::new("ping-pong").to_bytes(), vec![0; 3]].concat()), "3 bytes follow the run");
     is("v1z.AAAA", "of version “v1z”");
     is(&"v1.".to_owned().repeat(LINK_CHARS_MAX), "at most 32768 are read");
     let unordered =
@@ -150,11 +150,6 @@ fn with_checksum(payload: &[u8]) -> String {
     format!("v1.{}", BASE64URL_NOPAD.encode(&[payload, &sum].concat()))
 }
 
-/// The payload of a recipe, without its checksum.
-fn payload(recipe: &Recipe) -> Vec<u8> {
-    postcard::to_vec(recipe).unwrap()
-}
-
 /// A mutation of a link: characters changed, removed, added, swapped, doubled.
 fn mutate(link: &str, chance: &mut Chance) -> String {
     const LETTERS: &[u8] = b"ABCDEFabcdefxyz0189-_.#v=%\x00\xc3";
@@ -191,7 +186,7 @@ fn ten_thousand_mutated_links_open_no_other_run() {
 
 #[test]
 fn ten_thousand_mutated_payloads_open_or_are_refused_without_a_panic() {
-    let seeds = [payload(&rich()), payload(&Recipe { length: 40, ..Recipe::new("ping-pong") })];
+    let seeds = [rich().to_bytes(), Recipe { length: 40, ..Recipe::new("ping-pong") }.to_bytes()];
     let mut chance = Chance::new(13);
     let mut opened = 0;
     for round in 0..10_000 {
@@ -223,12 +218,18 @@ fn ten_thousand_random_payloads_are_refused_without_a_panic() {
     }
 }
 
-/// Links that were shared, each after the fingerprint of its end. Unlike the golden ones, they stay when a scenario is written anew.
+/// Links that were shared, each after a hash of the time, node and messages of its steps.
 #[test]
-fn shared_links_still_play_to_the_same_end() {
-    for line in include_str!("runs_v1.txt").lines() {
-        let (fingerprint, link) = line.split_once(' ').unwrap();
-        let session = playground_core::registry::open(&Recipe::from_link(link).unwrap()).unwrap();
-        assert_eq!(format!("{:016x}", session.fingerprint()), fingerprint, "{link}");
-    }
+fn shared_links_keep_their_events() {
+    const SHARED: &str = include_str!("runs_v1.txt");
+    let lines = SHARED.lines().map(|line| {
+        let (_, link) = line.split_once(' ').unwrap();
+        let mut session = open(&Recipe::from_link(link).unwrap()).unwrap();
+        let steps = session.steps(1..session.length() + 1).into_iter();
+        let events = steps.fold(0, |hash: u64, step| {
+            Fingerprint::of(&(hash, step.at.us(), step.node, step.message, step.sent.len() as u64))
+        });
+        format!("{events:016x} {link}\n")
+    });
+    assert_eq!(String::from_iter(lines), SHARED);
 }

@@ -7,7 +7,7 @@
 //! |---|---|
 //! | `events` | the time, node or messages of a step of the link |
 //! | `failures` | which properties fail, and at which step |
-//! | `text` | the run that one of the two texts plays |
+//! | `text` | the run that one of the two texts plays, with the settings that restore the rules of its time |
 //!
 //! The folders of the later commits have the same two folders, for the scenarios that were new or had a new link at those commits.
 
@@ -17,6 +17,7 @@ use playground_core::recipe::Recipe;
 use playground_core::registry::Entry;
 use playground_core::session::Session;
 use playground_core::view::Lens;
+use playground_engine::internal::revisions::UNSTATED;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
@@ -52,7 +53,10 @@ impl<'a> Pinned<'a> {
         let mut session = entry.open(&recipe).unwrap_or_else(|error| panic!("link of {name}: {error}"));
         let is_same = |other: Recipe| (&other.commands, other.length) == (&recipe.commands, recipe.length);
         let play = |text: &str| {
-            let played = all_systems::parse(text).and_then(|script| script.play());
+            let played = all_systems::catalogue()
+                .in_revision(UNSTATED)
+                .parse_script(text)
+                .and_then(|script| script.play());
             played.unwrap_or_else(|error| panic!("text of {name}: {error}")).session.recipe()
         };
         assert!(entry.scenarios.iter().any(|own| own.id == self.id), "{name} is no scenario");

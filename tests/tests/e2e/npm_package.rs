@@ -12,7 +12,7 @@ use std::time::Duration;
 
 /// A run and its fingerprint. A `console` block of `docs/javascript.md` checks the pair natively.
 const LINK: &str = "v1.BHJhZnQBAW4DBwIEEQMAAgADEwUAGtnh";
-const FINGERPRINT: &str = "6cddd2f090eddfb4";
+const FINGERPRINT: &str = "eb26311399ae3f6f";
 /// The results of `api.js`, which `UPDATE_EXPECT=1` rewrites.
 const SNAPSHOT: &str = "api.test.js.snapshot";
 

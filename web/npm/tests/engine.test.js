@@ -19,7 +19,7 @@ until election
 `;
 // A `console` block of docs/javascript.md checks this pair natively.
 const LINK = "v1.BHJhZnQBAW4DBwIEEQMAAgADEwUAGtnh";
-const FINGERPRINT = "6cddd2f090eddfb4";
+const FINGERPRINT = "eb26311399ae3f6f";
 
 test("it exports exactly what it declares, without `any`", () => {
   const declarations = readFileSync("node_modules/quorum-playground/index.d.ts", "utf8").replace(/\/\*.*?\*\//gs, "");

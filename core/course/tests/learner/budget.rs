@@ -1,7 +1,7 @@
 //! Attempts to get round a task's budget of faults, and goals that must last.
 
 use crate::{attempt, catalogue, grade, tasks};
-use playground_core::recipe::Recipe;
+use playground_core::recipe::{REVISION, Recipe};
 use playground_course::lesson::{Checked, GoalStatus, Grader, Problem, Severity, Task, check};
 
 const RAFT: &str = "protocol raft\nuntil there is a leader";
@@ -131,16 +131,17 @@ fn a_memcache_answer_from_before_misses_waited_has_the_settings_of_its_task() {
 }
 
 #[test]
-fn a_rule_that_an_answer_has_off_must_change_no_step() {
+fn a_rule_may_be_off_only_in_an_old_link_and_then_must_change_no_step() {
     let run = "protocol cache-leases\nwith n 2, mode memcache";
     let (on, off) =
         (task(run, "goal: c2 has read"), task(&format!("{run}, missesWait off"), "goal: c2 has read"));
-    let problems = |lines: &str| {
+    let problems = |lines: &str, revision| {
         let answer = crate::attempt(&off, &format!("{lines}\nuntil c2 has read")).recipe();
-        Vec::from_iter(
-            Grader::new(catalogue(), &on).unwrap().grade(&answer).problems.iter().map(ToString::to_string),
-        )
+        let answer = Recipe::from_link(&Recipe { revision, ..answer }.to_link()).unwrap();
+        Grader::new(catalogue(), &on).unwrap().grade(&answer).problems
     };
-    assert_eq!(problems("c2 reads"), [""; 0]);
-    assert_eq!(problems("c1 reads\nc2 reads"), ["the settings were changed: missesWait is off, not on"]);
+    assert_eq!(problems("c2 reads", 0), []);
+    assert_eq!(problems("c1 reads\nc2 reads", 0), [Problem::OlderRevision]);
+    let changed = Problem::ChangedSettings(vec!["missesWait is off, not on".into()]);
+    assert_eq!(problems("c2 reads", REVISION), [changed]);
 }

@@ -5,6 +5,7 @@ use expect_test::expect_file;
 use playground_core::recipe::Recipe;
 use playground_course::assignment::{Selection, derive, id_of};
 use playground_course::lesson::{Grader, StudentId, Task, check_for};
+use playground_engine::internal::revisions::unstated_link;
 use std::fs;
 
 const RUN_FENCE: &str = "```run\n";
@@ -29,6 +30,12 @@ fn every_homework_variant_is_solvable_distinct_and_unchanged() {
         for (run, task) in runs.into_iter().zip(drawn) {
             let variants = Vec::from_iter(combinations(run).iter().map(|run| solved_task(run)));
             check_differences(&variants);
+            // The pins are those of homework links that state no revision.
+            let variants = if lesson.has_corrected_system {
+                Vec::from_iter(combinations(run).iter().map(|run| uncorrected_task(run)))
+            } else {
+                variants
+            };
             assert!(variants.iter().any(|variant| is_same_problem(variant, task)), "{file}: {}", task.id);
             let hash = id_of(&String::from_iter(variants.iter().map(describe)));
             pins.push(format!("{file} {}: {} variants, hash {hash}\n", task.id, variants.len()));
@@ -44,7 +51,7 @@ fn describe(task: &Task) -> String {
     let Task { start, goal, lasts, faults_max, allowed, points, .. } = task;
     format!(
         "{} | {goal} | lasts {lasts:?}, faults {faults_max:?}, allow {allowed:?}, points {points}",
-        start.to_link()
+        unstated_link(start)
     )
 }
 
@@ -80,6 +87,12 @@ fn solved_task(run: &str) -> Task {
     assert_eq!(result.diagnostics, [], "{run}");
     let lesson = result.lesson.unwrap();
     lesson.tasks().next().unwrap().clone()
+}
+
+/// Returns the task of a run, as homework that was set before its system was corrected.
+fn uncorrected_task(run: &str) -> Task {
+    let homework = derive(&format!("# Variant\n\n{RUN_FENCE}{run}"), &Selection::default()).unwrap();
+    checked(&homework).lesson.unwrap().tasks().next().unwrap().clone()
 }
 
 /// Checks that no variant repeats another, or accepts the solution of a variant whose start it shares.

@@ -7,7 +7,9 @@ use playground_course::lesson::{Lesson, Task};
 /// Checks that each task, set alone, is the lesson's task without its solution and hints.
 pub(crate) fn check_homework(file: &str, markdown: &str, lesson: &Lesson) {
     for task in lesson.tasks() {
-        let derived = derive(markdown, &Selection::parse(&task.id).unwrap()).unwrap();
+        let derived =
+            derive(markdown, &Selection { tasks: vec![task.id.clone()], ..Selection::all_of(lesson) })
+                .unwrap();
         let result = checked(&derived);
         assert_eq!(result.first_error(), None, "{file}, task {}", task.id);
         let homework = result.lesson.unwrap();

@@ -148,6 +148,7 @@ fn command_kinds(node_count: u16) -> Vec<BoxedStrategy<Command>> {
             .boxed(),
         number().prop_map(|by_us| Command::Wait { by_us }).boxed(),
         (node(), byte()).prop_map(|(node, percent)| Command::ClockSpeed { node, percent }).boxed(),
+        any::<u64>().prop_map(Command::Reseed).boxed(),
     ]
 }
 

@@ -12,12 +12,12 @@ fn measured(scenario: &str, measure: &str) -> (Option<u64>, Option<u64>) {
 
 #[test]
 fn measures_are_near_what_theory_says() {
-    assert_eq!(measured("first-election", "messages-per-election"), (Some(8_000), Some(12_103)));
+    assert_eq!(measured("first-election", "messages-per-election"), (Some(8_000), Some(12_104)));
     // That was one candidate, where there are one and a half on the mean. The formula is not for pre-votes, partitions or twins.
     assert_eq!(measured("disruptive-rejoin-pre-vote", "messages-per-election").1, None);
     assert_eq!(measured("twin-no-pre-vote", "messages-per-election").1, None);
     assert_eq!(measured("leader-crash", "takeover"), (Some(192_463_000), None), "the leader restarts");
-    assert_eq!(measured("time-to-elect", "takeover").1, Some(198_261_316));
+    assert_eq!(measured("time-to-elect", "takeover").1, Some(198_261_317));
     // Of n1 and n2, and n1 and n3, only n1 is elected, and only once.
     assert_eq!(measured("split-vote", "vain-candidacies"), (Some(750), None));
     // The first of two elections. Timers were fired by hand, which the formula does not allow for.

@@ -49,8 +49,8 @@ fn a_stale_entry_stops_its_follower_and_breaks_no_safety_property() {
 }
 
 #[test]
-fn a_stale_entry_is_shown_beside_a_snapshot_with_the_right_term() {
+fn a_stale_entry_is_shown_with_the_term_that_the_server_takes_for_its_snapshot() {
     let end = Play::new("raft", "twin-stale-log", Lens::default()).end();
     assert_eq!(fact(&end, 0, "stale entry"), "index 2, term 1");
-    assert_eq!(fact(&end, 0, "lastIncludedTerm"), "2");
+    assert_eq!(fact(&end, 0, "lastIncludedTerm"), "1");
 }

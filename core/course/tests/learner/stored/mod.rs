@@ -65,8 +65,7 @@ fn rules_of<'a>(task: &Task, markdown: &'a str) -> Vec<&'a str> {
     rules
 }
 
-const GFS_TASK: &str =
-    "# Append\n\n```run\nprotocol gfs\nstep\n```\n\n```task\nid: stop\ngoal: s1 is crashed\n```\n";
+const GFS_TASK: &str = "# Append\n\n```run\nprotocol gfs\n```\n\n```task\nid: stop\nquestion: Stop s1.\ngoal: s1 is crashed\n```\n";
 
 #[test]
 fn homework_keeps_the_rules_that_it_was_set_with() {

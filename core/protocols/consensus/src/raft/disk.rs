@@ -82,7 +82,7 @@ impl ServerDisk {
     }
 
     /// Returns the term at the snapshot's last index. A stale entry there takes precedence over the snapshot.
-    fn base_term(&self) -> Term {
+    pub(super) fn base_term(&self) -> Term {
         self.stale_entry.unwrap_or_else(|| self.snapshot_term())
     }
 

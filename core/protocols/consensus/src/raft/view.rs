@@ -376,7 +376,8 @@ fn snapshot_panel(disk: &ServerDisk) -> Option<Panel> {
     let values: Vec<_> = snapshot.machine.rows().map(|(key, value)| (key, " ", value)).collect();
     let facts = vec![
         Fact::new("lastIncludedIndex", snapshot.last_included_index),
-        Fact::new("lastIncludedTerm", snapshot.last_included_term),
+        // With a stale entry, this is the term that the server compares and sends for that index.
+        Fact::new("lastIncludedTerm", disk.base_term()),
         Fact::new("configuration", snapshot.config),
         Fact::new("state", values),
     ];

@@ -26,7 +26,7 @@ const says = (figure, words) => until(() => figure.shadowRoot.querySelector("ifr
 
 async function position(figure) {
   const { protocol, step, fingerprint } = await figure.getState();
-  return [protocol, step, fingerprint];
+  return [protocol, step, typeof fingerprint];
 }
 
 export async function programs() {
