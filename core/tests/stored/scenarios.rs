@@ -8,6 +8,7 @@
 //! | `events` | the time, node or messages of a step of the link |
 //! | `failures` | which properties fail, and at which step |
 //! | `text` | the run that one of the two texts plays, with the settings that restore the rules of its time |
+//! | `address` | in a corrected system, the run of `scenario: SLUG/ID` in homework that states no revision |
 //!
 //! The folders of the later commits have the same two folders, for the scenarios that were new or had a new link at those commits.
 
@@ -17,7 +18,7 @@ use playground_core::recipe::Recipe;
 use playground_core::registry::Entry;
 use playground_core::session::Session;
 use playground_core::view::Lens;
-use playground_engine::internal::revisions::UNSTATED;
+use playground_engine::internal::revisions::{UNSTATED, of_system};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
@@ -64,6 +65,11 @@ impl<'a> Pinned<'a> {
         let aspects = [
             ("failures", failures(&session) == self.field("failures")),
             ("events", format!("{:016x}", events(&mut session)) == self.field("events")),
+            (
+                "address",
+                of_system(entry.meta) <= UNSTATED
+                    || is_same(entry.scenario_in(self.id, UNSTATED).unwrap().session.recipe()),
+            ),
             ("text", runs_of_texts.into_iter().all(is_same)),
         ];
         aspects.into_iter().filter(|(_, is_same)| !is_same).map(|(aspect, _)| aspect).collect()

@@ -24,11 +24,12 @@ pub struct Bounds {
     pub network: NetworkKind,
     /// The search order.
     pub order: Order,
-    /// Whether to merge states that differ only in the names of interchangeable nodes ([`crate::protocol::Protocol::symmetric`]).
+    /// Whether to merge states that differ only in the names of interchangeable nodes ([`crate::protocol::Checks::symmetric`]).
     /// This visits fewer states and finds violations of the same properties.
     pub symmetry: bool,
     /// Number of random executions that a `chaos::Search` runs if the model checker finds nothing. The model checker
-    /// itself ignores this.
+    /// itself ignores this. Stored settings call it `futures`.
+    #[serde(rename = "futures")]
     pub random_runs: u32,
 }
 

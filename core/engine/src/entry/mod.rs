@@ -148,9 +148,7 @@ impl Entry {
     pub fn scenario_in(&self, id: &str, revision: u32) -> Result<Opened, OpenError> {
         let scenario = self.scenarios.iter().find(|scenario| scenario.id == id);
         let scenario = scenario.ok_or_else(|| OpenError::UnknownScenario { id: shortened(id) })?;
-        let mut start = scenario.begins(self.meta.slug);
-        start.params.splice(..0, revisions::old_defaults(self.meta, revision));
-        let mut session = self.open(&start)?;
+        let mut session = self.open(&revisions::scenario_start(self.meta, scenario, revision))?;
         let opens_at = play_on(&mut session, scenario.text)
             .map_err(|error| OpenError::Unplayable { id: id.into(), why: error.to_string() })?
             .unwrap_or(0);

@@ -6,6 +6,7 @@
 use crate::run::meta::{Meta, Origin};
 use crate::run::program_source::PROGRAM_PREFIX;
 use crate::run::recipe::{REVISION, Recipe};
+use crate::run::scenario::Scenario;
 
 /// The revision of homework and of stored progress that state none. Links that state none are of revision 0.
 pub const UNSTATED: u32 = 1;
@@ -32,6 +33,21 @@ const CHANGES: &[Change] = &[
     Change::new(2, "gfs", "serialOrder", false),
     Change::new(2, "multi-paxos", "learn-beyond-gaps", false),
     Change::new(2, USER_PROGRAMS, "stricter-services", true),
+];
+
+/// The seed and the further parameters that a scenario had before a correction gave it others.
+struct EarlierStart {
+    revision: u32,
+    /// The system's slug and the scenario's id.
+    scenario: (&'static str, &'static str),
+    seed: u64,
+    params: &'static [(&'static str, u64)],
+}
+
+const EARLIER_STARTS: &[EarlierStart] = &[
+    EarlierStart { revision: 2, scenario: ("gfs", "concurrent"), seed: 1, params: &[] },
+    EarlierStart { revision: 2, scenario: ("gfs", "lossy"), seed: 1, params: &[] },
+    EarlierStart { revision: 2, scenario: ("gfs", "pipeline"), seed: 1, params: &[("pipeline", 1)] },
 ];
 
 impl Change {
@@ -75,6 +91,18 @@ pub fn of_system(meta: &Meta) -> u32 {
 /// Returns the parameters with which a system behaves as it did in `revision`, which is at least [`UNSTATED`].
 pub fn old_defaults(meta: &Meta, revision: u32) -> Vec<(String, u64)> {
     declared_changes(meta, revision).map(|change| (change.flag.into(), change.was_on.into())).collect()
+}
+
+/// Returns the start that a scenario had in `revision`.
+pub(crate) fn scenario_start(meta: &Meta, scenario: &Scenario, revision: u32) -> Recipe {
+    let mut start = scenario.begins(meta.slug);
+    start.params.splice(..0, old_defaults(meta, revision));
+    let is_wanted = |own: &&EarlierStart| own.scenario == (meta.slug, scenario.id) && own.revision > revision;
+    if let Some(earlier) = EARLIER_STARTS.iter().find(is_wanted) {
+        start.seed = earlier.seed;
+        start.params.extend(earlier.params.iter().map(|(id, value)| ((*id).into(), *value)));
+    }
+    start
 }
 
 /// Returns `recipe` with the old defaults of its user's program, whose parameters a link does not know.

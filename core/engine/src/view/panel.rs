@@ -272,7 +272,7 @@ pub enum CellState {
     /// Known here to be committed: solid.
     Committed,
     /// Committed, but this node does not know it or has forgotten it: outlined. Only a protocol whose ghost records commits
-    /// can report this; see [`crate::protocol::Protocol::witness`].
+    /// can report this; see [`crate::protocol::Views::ghost_view`].
     Unaware,
     /// Not known here to be committed: dashed.
     Uncommitted,

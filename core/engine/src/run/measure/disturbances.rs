@@ -4,7 +4,7 @@ use crate::base::action::Command;
 use crate::kernel::KINDS_MAX;
 use crate::spec::param::{ParamGroup, Params};
 
-/// How a run differs from a fault-free run of the correct protocol. [`crate::protocol::Protocol::theory_applies`] uses it to
+/// How a run differs from a fault-free run of the correct protocol. [`crate::protocol::Views::theory_applies`] uses it to
 /// decide whether a theoretical value is shown. Each number counts user commands up to the current step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 #[non_exhaustive]

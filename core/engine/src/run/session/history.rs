@@ -8,7 +8,7 @@ use crate::spec::operation::{AT, ArgSpec, OperationSpec};
 
 impl Session {
     /// Returns the client history up to the current step, for checking or export. It contains only operations on objects, each
-    /// with its [`OperationView::id`] as source.
+    /// with its [`crate::view::OperationView::id`] as source.
     pub fn history(&self) -> History {
         if let Some(history) = self.world.own_history() {
             return history;
