@@ -110,7 +110,7 @@ pub(crate) fn native_tests(_: &Toolbox, log: &Log) -> Result<Outcome> {
 }
 
 pub(crate) fn release_build(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
-    log.run(&mut site::release_command(toolbox, &site::Protocols::All))?;
+    site::build_release(toolbox, &site::Protocols::All, |command| log.run(command))?;
     Ok(Outcome::pass())
 }
 

@@ -36,14 +36,7 @@ pub(crate) fn install(tool: Tool, sudo: Sudo) -> Result<()> {
         Tool::Linters => rustup(&["component", "add", "rustfmt", "clippy"], "to check the code"),
         Tool::WasmTarget => rustup(&["target", "add", WASM_TARGET], "to compile the page"),
         Tool::WasiTarget => rustup(&["target", "add", tools::WASI_TARGET], "to test modules"),
-        Tool::Trunk => rust_program(
-            "trunk",
-            tools::TRUNK_VERSION,
-            Dependencies::Locked,
-            &[],
-            "to build and serve the page",
-            "four minutes",
-        ),
+        Tool::Trunk => trunk(),
         Tool::WasmBindgen => {
             let version = tools::wasm_bindgen_version()?;
             let optimised = WASM_BINDGEN_HOT_CRATES
@@ -147,6 +140,11 @@ fn rust_program(
     if try_prebuilt(name, version)? {
         return Ok(());
     }
+    compile(name, version, dependencies, options)
+}
+
+/// Compiles a program of crates.io into the cache.
+fn compile(name: &str, version: &str, dependencies: Dependencies, options: &[&str]) -> Result<()> {
     into_cache(name, version, |folder| {
         let (mut command, scratch) = (cargo(), tempfile::tempdir()?);
         command.args(["install", "--quiet", "--debug", "--no-default-features"]).args(options);
@@ -199,6 +197,21 @@ pub(crate) fn try_prebuilt(name: &str, version: &str) -> Result<bool> {
         into_cache(name, version, |folder| source(name, version, folder))
     };
     download::first_that_works(&[&|| from(download::install), &|| from(binstall), &|| from(conda)])
+}
+
+/// Installs Trunk. If its latest version cannot be had prebuilt, conda-forge's comes before compiling.
+fn trunk() -> Result<()> {
+    let (version, conda_version) = (tools::TRUNK_VERSION, tools::TRUNK_CONDA_VERSION);
+    announce(
+        &format!("trunk {version}"),
+        "to build and serve the page",
+        "six minutes if it has to be compiled",
+    );
+    let from_conda = || into_cache("trunk", conda_version, |folder| conda("trunk", conda_version, folder));
+    if try_prebuilt("trunk", version)? || from_conda().is_ok() {
+        return Ok(());
+    }
+    compile("trunk", version, Dependencies::Locked, &["--features=rustls"])
 }
 
 /// Installs Firefox and geckodriver if they are missing. Debian does not package geckodriver, so it is installed as a Rust tool.

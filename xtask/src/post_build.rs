@@ -50,6 +50,9 @@ const SERVICE_WORKER: &str = "service-worker.js";
 /// the same address before, which would hide every change.
 const RETIRING_SERVICE_WORKER: &str =
     "oninstall = () => skipWaiting();\nonactivate = () => registration.unregister();\n";
+/// What the names of the page's script and module begin with in Trunk's output. A hash follows.
+const UNSPLIT_PREFIX: &str = "playground-web-";
+
 /// Occurs in the script that `trunk serve` adds to reload the page.
 const RELOAD_SCRIPT_MARK: &str = "{{__TRUNK_ADDRESS__}}";
 
@@ -75,20 +78,24 @@ pub(crate) fn run() -> Result<()> {
     complete(&site)
 }
 
-/// Deletes the page's module and its script as Trunk has built them. Returns the start that their names share.
-fn remove_unsplit_page(site: &Path) -> Result<String> {
-    let mut names = fs::read_dir(site)?.flatten().map(|entry| entry.file_name());
-    let stem = names.find_map(|name| Some(name.to_str()?.strip_suffix("_bg.wasm")?.to_owned()));
-    let stem = stem.context("Trunk built no module for the page")?;
-    fs::remove_file(site.join(format!("{stem}_bg.wasm")))?;
-    fs::remove_file(site.join(format!("{stem}.js")))?;
-    Ok(stem)
+/// Deletes the page's script and its module as Trunk has built them, and returns their names.
+fn remove_unsplit_page(site: &Path) -> Result<[String; 2]> {
+    let remove = |ending: &str| -> Result<String> {
+        let mut names =
+            fs::read_dir(site)?.flatten().filter_map(|entry| entry.file_name().into_string().ok());
+        let name = names.find(|name| name.starts_with(UNSPLIT_PREFIX) && name.ends_with(ending));
+        let name = name.with_context(|| format!("Trunk built no file {UNSPLIT_PREFIX}…{ending}"))?;
+        fs::remove_file(site.join(&name))?;
+        Ok(name)
+    };
+    Ok([remove(".js")?, remove(".wasm")?])
 }
 
-/// Makes `index.html` name the base and its `parts`, in the place of the files whose names start with `unsplit`.
-fn link_split_page(site: &Path, unsplit: &str, parts: &[String]) -> Result<()> {
-    let base = format!("{}/base", add_hash(site, "page")?);
-    let page = replace(&fs::read_to_string(site.join(PAGE))?, unsplit, &base)?;
+/// Makes `index.html` name the base and its `parts`, in the place of the unsplit script and module.
+fn link_split_page(site: &Path, [script, module]: &[String; 2], parts: &[String]) -> Result<()> {
+    let folder = add_hash(site, "page")?;
+    let page = replace(&fs::read_to_string(site.join(PAGE))?, script, &format!("{folder}/base.js"))?;
+    let page = replace(&page, module, &format!("{folder}/base_bg.wasm"))?;
     Ok(fs::write(site.join(PAGE), replace(&page, PART_NAMES, &parts.join(","))?)?)
 }
 

@@ -109,7 +109,7 @@ pub(crate) fn serve(options: &ServeOptions) -> Result<()> {
 
 /// Builds the site in `dist/`.
 pub(crate) fn build(protocols: &Protocols) -> Result<()> {
-    run(&mut release_command(&gather_while_compiling("wasm", protocols)?, protocols))?;
+    build_release(&gather_while_compiling("wasm", protocols)?, protocols, run)?;
     println!("dist/ is ready; `cargo xtask size` prints what a visitor loads");
     Ok(())
 }
@@ -134,11 +134,19 @@ fn gather_while_compiling(profile: &str, protocols: &Protocols) -> Result<Toolbo
     })
 }
 
-/// Returns the command that builds the site in `dist/`.
-pub(crate) fn release_command(toolbox: &Toolbox, protocols: &Protocols) -> Command {
-    let mut command = trunk(toolbox, "build", &dist(), protocols);
-    command.args(["--release", "--locked"]);
-    command
+/// Builds the site in `dist/` with the tools of `toolbox`. `execute` runs Trunk.
+pub(crate) fn build_release(
+    toolbox: &Toolbox,
+    protocols: &Protocols,
+    execute: impl FnOnce(&mut Command) -> Result<()>,
+) -> Result<()> {
+    execute(trunk(toolbox, "build", &dist(), protocols).args(["--release", "--locked"]))?;
+    // Trunk 0.22 leaves its lock file in the site.
+    let lock = dist().join(".trunk-lock");
+    if lock.exists() {
+        std::fs::remove_file(lock)?;
+    }
+    Ok(())
 }
 
 /// Returns the folder of the built site.

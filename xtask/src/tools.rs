@@ -18,8 +18,10 @@ use crate::command::{WASM_TARGET, cargo, is_on_path, output_of, program, root};
 use crate::install::{Sudo, install};
 use crate::node::{self, path_with_node};
 
-/// The version of Trunk.
-pub(crate) const TRUNK_VERSION: &str = "0.21.14";
+/// The version of Trunk that is downloaded, or else compiled.
+pub(crate) const TRUNK_VERSION: &str = "0.22.1";
+/// The version of Trunk that is taken from conda-forge, which has no later one. It also builds the site, and saves minutes of compiling.
+pub(crate) const TRUNK_CONDA_VERSION: &str = "0.21.14";
 /// The oldest usable `wasm-opt`, which is also the one taken from conda-forge. Debian 12's (108) rejects what Rust emits.
 pub(crate) const BINARYEN_VERSION_MIN: u32 = 121;
 /// The version of npm's `binaryen`, whose `wasm-opt` runs in Node.js and is several times slower than a native one.
@@ -115,8 +117,8 @@ impl Tool {
             }
             Self::WasmTarget => has_target(WASM_TARGET).then(Location::default),
             Self::WasiTarget => has_target(WASI_TARGET).then(Location::default),
-            Self::Trunk => find_program("trunk", &[cache_folder("trunk", TRUNK_VERSION)], |v| {
-                is_version(v, TRUNK_VERSION)
+            Self::Trunk => [TRUNK_VERSION, TRUNK_CONDA_VERSION].into_iter().find_map(|version| {
+                find_program("trunk", &[cache_folder("trunk", version)], |v| is_version(v, version))
             }),
             Self::WasmBindgen => {
                 let wanted = wasm_bindgen_version().ok()?;
@@ -306,7 +308,7 @@ fn locked_version(lock: &str, package: &str) -> Option<String> {
     Some(found.get("version")?.as_str()?.to_owned())
 }
 
-/// Returns whether the output of `--version`, such as `trunk 0.21.14`, names this version.
+/// Returns whether the output of `--version`, such as `trunk 0.22.1`, names this version.
 fn is_version(output: &str, version: &str) -> bool {
     output.split_whitespace().nth(1) == Some(version)
 }
