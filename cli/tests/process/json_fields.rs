@@ -7,7 +7,7 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 
 /// For each subcommand, command lines that together print every field. They run in a copy of the stored inputs.
-const EXAMPLES: [(&str, &[&str]); 15] = [
+const EXAMPLES: [(&str, &[&str]); 16] = [
     ("catalogue", &["chord"]),
     ("replay", &["primary-backup/ok-and-lost", "pbft/too-many-traitors", "two-phase-commit/worst-moment"]),
     (
@@ -59,6 +59,15 @@ const EXAMPLES: [(&str, &[&str]); 15] = [
         ],
     ),
     ("grade", &["lost-write.md answers.csv --time-limit 1ns", "lab.md submissions.zip --seed 7 --shard 1/2"]),
+    (
+        "maelstrom check",
+        &[
+            "lost.jsonl",
+            "write-skew.edn --node-count 2 --consistency-models serializable",
+            "idle.jsonl",
+            "failed.jsonl",
+        ],
+    ),
 ];
 /// A question that a theorem settles. `ask` answers it with the fields of `find`.
 const THEOREM: &str = "ask clocks lamport-goes-back";
@@ -69,6 +78,16 @@ fn each_command_prints_exactly_the_fields_in_its_help() {
     folder.write("hard.edn", hard_history());
     folder.write("holds.txt", "A: W(x)1\nB:       R(x)1\n");
     folder.write("diagram.txt", "P: a\nQ: b\na -> b\nb ? a\ncut: 1, 0\n");
+    let recording = |end: &str| {
+        let start = r#"{"format":"quorum-recording","version":1}
+{"test":{"workload":"echo","nodes":["n0"],"duration_us":900,"nemeses":["partition"]}}"#;
+        format!("{start}\n{{\"end\":{end}}}\n")
+    };
+    folder.write("idle.jsonl", recording(r#"{"reason":"completed"}"#));
+    folder.write(
+        "failed.jsonl",
+        recording(r#"{"reason":"node-error","node":"n0","sentence":"n0 has exited."}"#),
+    );
     let mut problems = vec![];
     for (command, examples) in EXAMPLES {
         let listed = listed_fields(&output(&format!("{command} --help"), ""));
