@@ -163,6 +163,7 @@
 //! |---|---|---|
 //! | operations that a user can request | `Meta::operations`, `on_operation`, `ctx.returned` | `core/protocols/replication/src/quorum/` |
 //! | several kinds of node, each with its own state and handlers | `parts!`, `Plays` | `core/protocols/coordination/src/lock/` |
+//! | a run language that refuses a misspelt role | `Meta::roles` | `core/protocols/coordination/src/lock/` |
 //! | clients that find the leader and retry | `toolkit::client` | `core/protocols/consensus/src/multi_paxos/` |
 //! | a parameter or value that is one of several words | `words!` | `core/protocols/replication/src/primary_backup/` |
 //! | properties about the past, and liveness goals | `Ghost`, `observe`, `properties!`, `Checks::goals` | `core/protocols/consensus/src/paxos/` |

@@ -8,7 +8,6 @@ use crate::protocols::catalogue;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, Systems as _};
 use playground_core::script::TEXT_BYTES_MAX;
-use playground_program::ProgramSource;
 use playground_service::address::{Address, Target};
 use playground_service::edit;
 use std::path::Path;
@@ -37,9 +36,14 @@ fn holds_run_text(file: &str) -> bool {
 pub(crate) fn load(file: &str, console: &mut Console<'_>) -> Result<&'static Entry> {
     let source = read_program(Path::new(file), console.input)?;
     let program = catalogue().load(&source);
-    Ok(&program
-        .map_err(|error| error!("{file}{} {error}", if error.line.is_some() { "," } else { ":" }))?
-        .entry)
+    let program =
+        program.map_err(|error| error!("{file}{} {error}", if error.line.is_some() { "," } else { ":" }))?;
+    if Recipe::of(program.entry.meta).link_lacks_source() {
+        console.note(format!(
+            "{file} is too long for a link. Name a link of it as {file}#LINK. In the page, open the file in the editor first"
+        ));
+    }
+    Ok(&program.entry)
 }
 
 /// Returns a program's scenario, link or run text. A link or a text may be from an earlier version of the program.
@@ -53,9 +57,8 @@ pub(super) fn run(file: &str, run: Option<&str>, console: &mut Console<'_>) -> R
     };
     Ok(match Run::named(&word, console)? {
         Run::Address(Address { target: Target::Link { recipe, .. }, step, has_tour, is_live }) => {
-            let (recipe, step) = if recipe.protocol == slug || ProgramSource::find(&recipe.protocol).is_none()
-            {
-                (Recipe { protocol: slug.into(), ..recipe }, step)
+            let (recipe, step) = if recipe.protocol == slug || recipe.source.is_none() {
+                (Recipe { protocol: slug.into(), source: entry.meta.source.cloned(), ..recipe }, step)
             } else {
                 let replayed = edit::replay(catalogue(), entry, &recipe, step.unwrap_or(recipe.length))
                     .map_err(|why| error!("{why}"))?;

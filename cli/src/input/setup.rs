@@ -30,7 +30,7 @@ impl Setup {
             Run::Address(address) => address.entry(catalogue())?,
             Run::Text { text, name } => {
                 let script = catalogue().parse_script(text).map_err(|error| error!("{name}, {error}"))?;
-                catalogue().find(&script.begins().protocol)?
+                catalogue().entry_of(script.begins())?
             }
         };
         let run = match scenario {
@@ -92,7 +92,7 @@ impl Setup {
     /// Returns the run up to the step from which a search begins.
     pub(crate) fn start(&self, console: &mut Console<'_>) -> Result<Recipe> {
         let Some(run) = &self.run else {
-            return Ok(self.applied_to(Recipe::new(self.entry.meta.slug), console));
+            return Ok(self.applied_to(Recipe::of(self.entry.meta), console));
         };
         let opened = run.open(console)?;
         run.note_unused_lines(&opened, console);

@@ -1,6 +1,7 @@
 //! A program's file in the place of a protocol.
 
 use crate::support::Folder;
+use playground_program::ProgramSource;
 use serde_json::Value;
 
 const FLOOD: &str = include_str!("../../../docs/examples/flood.js");
@@ -45,6 +46,17 @@ fn a_failing_run_opens_as_a_link_and_as_a_text_also_after_an_edit() {
     assert!(folder.run(&format!("replay {link}")).1.contains(witness), "a link carries its source");
     folder.write("other.txt", "protocol js-0123456789abcdef");
     assert!(folder.refusal("replay other.txt").contains("this run needs its program"));
+}
+
+#[test]
+fn a_program_that_is_too_long_for_a_link_is_named_beside_its_links() {
+    let folder = Folder::new("long-program");
+    let hashes = String::from_iter((0..3_400).map(|number| ProgramSource::slug_of(&number.to_string())));
+    folder.write("a.js", format!("// {hashes}\n{FLOOD}"));
+    let (_, _, notes) = folder.run("replay a.js");
+    assert!(notes.contains("a.js is too long for a link. Name a link of it as a.js#LINK"), "{notes}");
+    let (status, tag, errors) = folder.run("export a.js --format html");
+    assert!(status != 0 && tag.is_empty() && errors.contains("a tag cannot open it"), "{errors}");
 }
 
 #[test]

@@ -86,9 +86,16 @@ impl Address {
     /// The protocol is not in the catalogue.
     pub fn entry(&self, catalogue: Catalogue) -> Result<&'static Entry, AddressError> {
         match &self.target {
-            Target::Link { recipe, .. } => Ok(catalogue.find(&recipe.protocol)?),
+            Target::Link { recipe, .. } => Ok(catalogue.entry_of(recipe)?),
             Target::Named { protocol, .. } => find_protocol(catalogue, protocol),
         }
+    }
+
+    /// Returns whether the address names a scenario, and no step of it.
+    pub fn names_scenario_start(&self) -> bool {
+        let is_scenario = |name: Option<&str>| !matches!(name, Some(TOUR_NAME | LIVE_NAME));
+        self.step.is_none()
+            && matches!(&self.target, Target::Named { scenario, .. } if is_scenario(scenario.as_deref()))
     }
 
     /// Plays the whole run, and leaves it at the address's step, or at its end if that comes first.
@@ -198,7 +205,7 @@ fn open_recipe(entry: &Entry, recipe: &Recipe) -> Result<Opened, AddressError> {
 fn open_scenario(entry: &Entry, id: Option<&str>, revision: u32) -> Result<Opened, AddressError> {
     if let (Some(TOUR_NAME), Some(tour)) = (id, entry.meta.tour) {
         let params = tour.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-        return open_recipe(entry, &Recipe { params, seed: tour.seed, ..Recipe::new(entry.meta.slug) });
+        return open_recipe(entry, &Recipe { params, seed: tour.seed, ..Recipe::of(entry.meta) });
     }
     let ids = || entry.scenarios.iter().map(|scenario| scenario.id);
     if id.is_some_and(|id| names_live_cluster(entry, id)) {
@@ -206,7 +213,7 @@ fn open_scenario(entry: &Entry, id: Option<&str>, revision: u32) -> Result<Opene
     }
     // The first scenario stands in for a missing tour.
     let Some(id) = id.filter(|id| *id != TOUR_NAME).or_else(|| ids().next()) else {
-        return open_recipe(entry, &Recipe::new(entry.meta.slug));
+        return open_recipe(entry, &Recipe::of(entry.meta));
     };
     entry.scenario_in(id, revision).map_err(|error| match error {
         OpenError::UnknownScenario { .. } => {

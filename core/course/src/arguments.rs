@@ -155,7 +155,7 @@ impl Draft<'_> {
         for server in self.servers() {
             // Other numbers, such as terms, are no data.
             let is_data = |own: &Labelled| {
-                !arg.is_written() || own.label == "value" || Some(own.label) == key.as_deref()
+                !arg.is_written() || own.label == "value" || Some(&own.label) == key.as_ref()
             };
             for own in values::of(&server).into_iter().filter(is_data) {
                 for value in values_in(arg, &own.text) {

@@ -28,6 +28,7 @@ pub mod progress;
 pub mod side_by_side;
 pub mod slides;
 pub mod stops;
+mod stored;
 mod values;
 pub mod vote;
 mod wrapping;

@@ -5,7 +5,7 @@ use playground_engine::view::{NodeFrame, Panel};
 /// One fact, or one cell of a table.
 pub(crate) struct Labelled {
     /// The fact's label, or the cell's column.
-    pub(crate) label: &'static str,
+    pub(crate) label: String,
     /// For a cell, the first cell of its row.
     pub(crate) row: Option<String>,
     /// The formatted value.
@@ -14,13 +14,13 @@ pub(crate) struct Labelled {
 
 /// Returns a node's headline, facts and table cells.
 pub(crate) fn of(node: &NodeFrame) -> Vec<Labelled> {
-    let labelled = |label, row, value| Labelled { label, row, text: node.say(value) };
+    let labelled = |label: &str, row, value| Labelled { label: label.into(), row, text: node.say(value) };
     let mut all: Vec<_> =
-        node.view.headline.iter().map(|fact| labelled(fact.label, None, &fact.value)).collect();
+        node.view.headline.iter().map(|fact| labelled(&fact.label, None, &fact.value)).collect();
     for panel in &node.view.panels {
         match panel {
             Panel::Facts { facts, .. } => {
-                all.extend(facts.iter().map(|fact| labelled(fact.label, None, &fact.value)))
+                all.extend(facts.iter().map(|fact| labelled(&fact.label, None, &fact.value)))
             }
             Panel::Table { columns, rows, .. } => {
                 for cells in rows {

@@ -63,7 +63,7 @@ impl Task for Export {
 
     fn start(catalogue: Catalogue, Request { run, options }: Request) -> Result<Self, Error> {
         let steps = options.check(run.length)?;
-        let entry = catalogue.find(&run.protocol).map_err(Error::new)?;
+        let entry = catalogue.entry_of(&run).map_err(Error::new)?;
         let mut session = entry.open(&run).map_err(Error::new)?;
         let title = options.title.clone().unwrap_or_else(|| entry.meta.title.into());
         let text = match options.format {

@@ -35,7 +35,7 @@ fn command(kind: u8, a: u8, b: u8) -> Command {
 fuzz_target!(|bytes: &[u8]| {
     let Some((which, rest)) = bytes.split_first() else { return };
     let entry = &catalogue()[usize::from(*which) % catalogue().len()];
-    let mut session = open(&Recipe::new(entry.meta.slug)).expect("the defaults open");
+    let mut session = open(&Recipe::of(entry.meta)).expect("the defaults open");
     for chunk in rest.chunks_exact(4).take(200) {
         for _ in 0..chunk[0] % 16 {
             session.step();

@@ -69,9 +69,9 @@ impl Cache {
 
 /// Loads a program into a new instance of the interpreter, and returns its declarations.
 pub(crate) fn load(interpreter: Interpreter, source: &'static ProgramSource) -> Result<String, ProgramError> {
-    let request = if is_built_in_program(&source.slug) { "load-built-in" } else { "load" };
+    let request = if is_built_in_program(source.slug()) { "load-built-in" } else { "load" };
     LAST_SEEN.take();
-    send(interpreter, source, &format!("{request} {}", source.text))
+    send(interpreter, source, &format!("{request} {}", source.text()))
 }
 
 fn send(
@@ -82,9 +82,9 @@ fn send(
     // A failed call makes the interpreter forget its program, and in the npm package such a call may throw instead of returning.
     CURRENT.set(None);
     let output = interpreter(input);
-    CURRENT.set(output.is_ok().then_some(&source.slug));
+    CURRENT.set(output.is_ok().then_some(source.slug()));
     output.map_err(|error| match error {
-        CallError::Thrown(exception) => ProgramError::thrown(exception, &source.text),
+        CallError::Thrown(exception) => ProgramError::thrown(exception, source.text()),
         CallError::Host(fault) => fault.abandon_work(),
     })
 }

@@ -9,7 +9,7 @@ use crate::program::Program;
 use crate::protocol::Interpreted;
 use playground_engine::entry::{Entry, OpenError, SystemName, Systems};
 use playground_engine::internal::{PROGRAM_PREFIX, ProgramSource, SOURCE_BYTES_MAX};
-use playground_engine::recipe::REVISION;
+use playground_engine::recipe::{REVISION, Recipe};
 use playground_engine::script::{RunText, ScriptError};
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
@@ -87,6 +87,17 @@ impl Catalogue {
         Ok(&programs.load(source).map_err(why)?.entry)
     }
 
+    /// Returns the protocol of a recipe. The program whose source the recipe holds can then also be found by its slug.
+    ///
+    /// # Errors
+    /// Those of [`Self::find`].
+    pub fn entry_of(self, recipe: &Recipe) -> Result<&'static Entry, OpenError> {
+        if let Some((programs, source)) = self.programs.zip(recipe.source.clone()) {
+            programs.register(source);
+        }
+        self.find(&recipe.protocol)
+    }
+
     /// Parses `text` in the run language, looking up its protocol in this catalogue.
     ///
     /// # Errors
@@ -100,6 +111,11 @@ impl Catalogue {
         Program::of(self.find(slug).ok()?)
     }
 
+    /// Like [`Self::program`], for the program of a recipe.
+    pub fn program_of(self, recipe: &Recipe) -> Option<&'static Program> {
+        Program::of(self.entry_of(recipe).ok()?)
+    }
+
     /// Loads a user's program from `source`, ignoring a byte order mark and differences in line endings.
     ///
     /// # Errors
@@ -109,8 +125,9 @@ impl Catalogue {
     /// Panics if there is no interpreter, since that is not the program's fault. Check first with [`Self::require_interpreter`].
     pub fn load(self, source: &str) -> Result<&'static Program, ProgramError> {
         let too_long = || ProgramError::new(format!("a program has at most {} KiB", SOURCE_BYTES_MAX >> 10));
-        let source = ProgramSource::add(source).ok_or_else(too_long)?;
-        self.programs.unwrap_or_else(|| HostFault::NoInterpreter.abandon_work()).load(source)
+        let source = ProgramSource::new(source).ok_or_else(too_long)?;
+        let programs = self.programs.unwrap_or_else(|| HostFault::NoInterpreter.abandon_work());
+        programs.load(programs.register(source))
     }
 
     /// Checks that programs can be loaded.
@@ -141,7 +158,7 @@ impl Systems for Catalogue {
     }
 }
 
-/// A registry of JavaScript programs. It holds the interpreter, the built-in programs' sources, and the programs loaded so far.
+/// A registry of JavaScript programs. It holds the interpreter, the sources that a slug can name, and the programs loaded so far.
 #[derive(Default)]
 pub struct Programs {
     /// Set when an interpreter is supplied. Code that only looks programs up thus does not link the code that loads them.
@@ -154,7 +171,7 @@ type Loader = dyn Fn(&'static ProgramSource) -> Result<&'static Program, Program
 
 #[derive(Default)]
 struct Contents {
-    built_in: Vec<&'static ProgramSource>,
+    sources: Vec<&'static ProgramSource>,
     loaded: Vec<&'static Program>,
     /// Whether a lookup has failed because the interpreter or a built-in program's source has not been downloaded yet.
     needs_download: bool,
@@ -163,7 +180,7 @@ struct Contents {
 impl Programs {
     /// Creates an empty set of programs, without an interpreter.
     pub const fn new() -> Self {
-        let contents = Contents { built_in: vec![], loaded: vec![], needs_download: false };
+        let contents = Contents { sources: vec![], loaded: vec![], needs_download: false };
         Self { loader: OnceLock::new(), contents: Mutex::new(contents) }
     }
 
@@ -184,22 +201,26 @@ impl Programs {
 
     /// Registers `text` as the source of the built-in program `slug`. For any other `slug`, registers it as a user's program, keyed by its hash.
     pub fn add_source(&self, slug: &str, text: &str) {
-        if !is_built_in_program(slug) {
-            ProgramSource::add(text);
-        } else if self.source(slug).is_none() {
-            self.contents().built_in.push(Box::leak(Box::new(ProgramSource::built_in(slug, text))));
+        if is_built_in_program(slug) {
+            self.register(ProgramSource::built_in(slug, text));
+        } else {
+            self.add_user_source(text);
         }
+    }
+
+    /// Registers a user's program, so that a link without its source can open it. Returns `None` if `text` is too long.
+    pub fn add_user_source(&self, text: &str) -> Option<&'static ProgramSource> {
+        Some(self.register(ProgramSource::new(text)?))
     }
 
     /// Returns the source of the built-in or user program `slug`, if it has been registered.
     pub fn source(&self, slug: &str) -> Option<&'static ProgramSource> {
-        let built_in = self.contents().built_in.iter().copied().find(|source| source.slug == slug);
-        built_in.or_else(|| ProgramSource::find(slug))
+        self.contents().sources.iter().copied().find(|source| source.slug() == slug)
     }
 
-    /// Returns all registered sources: first the built-in programs, then users' programs.
+    /// Returns all registered sources, oldest first.
     pub fn sources(&self) -> Vec<&'static ProgramSource> {
-        [self.contents().built_in.clone(), ProgramSource::all()].concat()
+        self.contents().sources.clone()
     }
 
     /// Runs `work` and returns its result, or `None` if it needed the interpreter or a built-in source that is not downloaded yet.
@@ -215,8 +236,18 @@ impl Programs {
         _ = self.loader.set(Box::new(move |source| Program::load(interpreter, template, source)));
     }
 
+    /// Keeps `source` for the life of the process, unless its slug is known already. Returns the kept source.
+    fn register(&self, source: ProgramSource) -> &'static ProgramSource {
+        let sources = &mut self.contents().sources;
+        sources.iter().copied().find(|own| **own == source).unwrap_or_else(|| {
+            let kept = &*Box::leak(Box::new(source));
+            sources.push(kept);
+            kept
+        })
+    }
+
     fn load(&self, source: &'static ProgramSource) -> Result<&'static Program, ProgramError> {
-        if let Some(program) = self.contents().loaded.iter().rfind(|own| own.source.slug == source.slug) {
+        if let Some(program) = self.contents().loaded.iter().rfind(|own| own.source == source) {
             return Ok(program);
         }
         let load = self.loader.get().unwrap_or_else(|| HostFault::NoInterpreter.abandon_work());

@@ -8,6 +8,7 @@ use crate::definition::checks::id_of;
 use crate::definition::{Definition, PLAIN_ROLE, SERVICE_ROLE, members, names, operations};
 use crate::reader::leaked;
 use crate::services;
+use playground_engine::internal::ProgramSource;
 use playground_engine::internal::SENTENCE_RULE;
 use playground_engine::param::Params;
 use playground_engine::protocol::{MessageKind, Meta, Origin, Tone};
@@ -62,7 +63,8 @@ pub(crate) const fn reason(weight: Weight) -> &'static Wording {
     }
 }
 
-pub(crate) fn meta(slug: &'static str, definition: &'static Definition) -> Meta {
+pub(crate) fn meta(source: &'static ProgramSource, definition: &'static Definition) -> Meta {
+    let slug = source.slug();
     let roles = definition.roles.iter().map(String::as_str);
     let other_roles = [
         definition.roles.is_empty().then_some(PLAIN_ROLE),
@@ -73,6 +75,7 @@ pub(crate) fn meta(slug: &'static str, definition: &'static Definition) -> Meta 
     let capitalised = definition.always.iter().filter(|(name, _)| name.contains(char::is_uppercase));
     Meta {
         origin: if is_built_in_program(slug) { Origin::BuiltInProgram } else { Origin::UserProgram },
+        source: (!is_built_in_program(slug)).then_some(source),
         group,
         question,
         without,

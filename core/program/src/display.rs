@@ -2,7 +2,6 @@
 
 use crate::data;
 use crate::error::one_line;
-use crate::interner::Interner;
 use playground_engine::prelude::*;
 use playground_engine::value::Phrase;
 use serde_json::Value as Json;
@@ -13,10 +12,14 @@ pub(crate) const ENVELOPE: [&str; 4] = ["type", "src", "msg_id", "in_reply_to"];
 const NESTED_CHARS_MAX: usize = 16;
 
 /// Converts a message's JSON to labelled values for display, omitting its `type` field.
-pub(crate) fn message(json: &str, roster: &[Member], interner: &Interner) -> Vec<Fact> {
+pub(crate) fn message(json: &str, roster: &[Member]) -> Vec<Fact> {
     let facts = data::parse(json).and_then(|body| {
         let others = body.as_object()?.iter().filter(|(name, _)| *name != "type");
-        Some(others.map(|(name, value)| Fact::new(interner.label(name), phrase(value, roster))).collect())
+        Some(
+            others
+                .map(|(name, value)| Fact::new(crate::error::one_line(name), phrase(value, roster)))
+                .collect(),
+        )
     });
     facts.unwrap_or_else(|| vec![Fact::new("content", one_line(json))])
 }

@@ -55,7 +55,7 @@ impl Interpreted {
                 let rule = if is_minor { &handler.runs_routinely } else { &handler.runs };
                 // A built-in program is told in words, so its restart keeps the step's title.
                 let is_untold =
-                    matches!(trigger, Trigger::Start) && is_built_in_program(&self.program.source.slug);
+                    matches!(trigger, Trigger::Start) && is_built_in_program(self.program.source.slug());
                 match handled.guards.first().filter(|_| handled.reasons.is_empty()) {
                     _ if is_untold => {}
                     Some(guards) => ctx.why_with_guards(rule, &handled.summary, guards, None),
@@ -69,7 +69,7 @@ impl Interpreted {
                 }
                 handled.reports.iter().for_each(|text| ctx.why_with_text(&handler.reports, text));
                 match handled.thrown.clone() {
-                    Some(thrown) => Err(ProgramError::thrown(thrown, &self.program.source.text)),
+                    Some(thrown) => Err(ProgramError::thrown(thrown, self.program.source.text())),
                     None => self.apply(ctx, state, evaluation, reusing).map_err(ProgramError::new),
                 }
             });

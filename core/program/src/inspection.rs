@@ -1,12 +1,14 @@
 //! Calls `show.inspect`, and checks its result: `Inspection` in `program.d.ts`.
 
 use crate::call::call_for_json;
+use crate::error::one_line;
 use crate::protocol::Interpreted;
 use crate::reader::Reader;
 use crate::{drawn_run, worded};
 use playground_engine::prelude::*;
 use playground_engine::protocol::Past;
 use playground_engine::value::Phrase;
+use std::borrow::Cow;
 
 const PATH: &str = "show.inspect";
 const PANELS_MAX: usize = 12;
@@ -16,7 +18,7 @@ const COLUMNS_MAX: usize = 6;
 const ROWS_MAX: usize = 200;
 
 struct Inspection {
-    role: Option<&'static str>,
+    role: Option<Cow<'static, str>>,
     panels: Vec<Panel>,
 }
 
@@ -41,7 +43,9 @@ pub(crate) fn apply(
         }
     };
     if past.nodes.state(node).is_some() {
-        view.role = inspection.role.unwrap_or(view.role);
+        if let Some(role) = inspection.role {
+            view.role = role;
+        }
     } else {
         inspection.panels.retain(|panel| panel.kept() == Kept::Durable);
     }
@@ -63,14 +67,14 @@ fn inspect(protocol: &Interpreted, past: &Past<'_, Interpreted>, node: NodeId) -
     let mut panels = vec![];
     for given in result.field("panels").items(PANELS_MAX)? {
         given.allow(&["title", "durable", "facts", "columns", "rows"])?;
-        let title = name(&given.field("title"), protocol)?;
+        let title = name(&given.field("title"))?;
         let kept = if given.field("durable").flag()? { Kept::Durable } else { Kept::Volatile };
         let has_facts = given.field("facts").is_given();
         let is_table = given.field("columns").is_given() || given.field("rows").is_given();
         given.require(has_facts != is_table, "either “facts”, or “columns” and “rows”")?;
         // To highlight changes, the page finds the previous step's panel by its title.
         given.require(!titles.contains(&title), "a title of its own")?;
-        titles.push(title);
+        titles.push(title.clone());
         if is_table {
             panels.push(table(&given, title, kept, protocol)?);
         } else {
@@ -81,7 +85,7 @@ fn inspect(protocol: &Interpreted, past: &Past<'_, Interpreted>, node: NodeId) -
         }
     }
     let role = result.field("role");
-    Ok(Inspection { role: role.is_given().then(|| name(&role, protocol)).transpose()?, panels })
+    Ok(Inspection { role: role.is_given().then(|| name(&role)).transpose()?, panels })
 }
 
 /// Reads facts, which the runtime has converted to a list of pairs to keep their order.
@@ -91,21 +95,18 @@ pub(crate) fn facts(given: &Reader<'_>, protocol: &Interpreted) -> Result<Vec<Fa
     given.require(fits, &format!("an object with at most {FACTS_MAX} keys"))?;
     let mut facts = vec![];
     for (label, entry) in entries {
-        facts.push(Fact {
-            label: protocol.program.interner.label(label),
-            value: value(&entry, &protocol.roster)?,
-        });
+        facts.push(Fact { label: one_line(label).into(), value: value(&entry, &protocol.roster)? });
     }
     Ok(facts)
 }
 
 fn table(
     given: &Reader<'_>,
-    title: &'static str,
+    title: Cow<'static, str>,
     kept: Kept,
     protocol: &Interpreted,
 ) -> Result<Panel, String> {
-    let columns = given.field("columns").list(COLUMNS_MAX, |column| name(column, protocol))?;
+    let columns = given.field("columns").list(COLUMNS_MAX, name)?;
     given.field("columns").require(!columns.is_empty(), "at least one name")?;
     let given_rows = given.field("rows");
     given_rows.require(given_rows.json.is_array(), "a list")?;
@@ -131,6 +132,6 @@ fn value(given: &Reader<'_>, roster: &[Member]) -> Result<Phrase, String> {
 }
 
 /// Reads a role, a title or the name of a column.
-fn name(given: &Reader<'_>, protocol: &Interpreted) -> Result<&'static str, String> {
-    Ok(protocol.program.interner.label(given.string()?))
+fn name(given: &Reader<'_>) -> Result<Cow<'static, str>, String> {
+    Ok(one_line(given.string()?).into())
 }

@@ -26,7 +26,6 @@ pub mod form;
 mod ghost;
 mod handlers;
 mod inspection;
-mod interner;
 pub mod interpreter;
 mod isolation;
 mod lexer;

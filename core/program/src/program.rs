@@ -4,7 +4,6 @@ use crate::catalogue::is_built_in_program;
 use crate::definition::{Definition, names};
 use crate::description::{self, Handler};
 use crate::error::ProgramError;
-use crate::interner::Interner;
 use crate::interpreter::Interpreter;
 use crate::properties::Tables;
 use crate::protocol::Interpreted;
@@ -32,7 +31,6 @@ pub struct Program {
     /// The handlers that the program declares under `timers`, followed by those under `timeouts`.
     pub(crate) timers: &'static [Handler],
     pub(crate) words: ProgramWords,
-    pub(crate) interner: Interner,
     /// Cache of `Tables`, keyed by the names of the skipped properties.
     tables: Mutex<Vec<(Vec<&'static str>, &'static Tables)>>,
 }
@@ -45,16 +43,16 @@ impl Program {
         source: &'static ProgramSource,
     ) -> Result<&'static Self, ProgramError> {
         let json = crate::call::load(interpreter, source)?;
-        let mut definition = Definition::read(&json, &source.text)?;
-        if definition.workload.is_some() && !is_built_in_program(&source.slug) {
+        let mut definition = Definition::read(&json, source.text())?;
+        if definition.workload.is_some() && !is_built_in_program(source.slug()) {
             definition.params = MessageIds::with_param(definition.params);
         }
         definition.params = service_rules::with_param(definition.params, &definition.services);
         let definition: &Definition = Box::leak(Box::new(definition));
-        entry.meta = Box::leak(Box::new(description::meta(&source.slug, definition)));
+        entry.meta = Box::leak(Box::new(description::meta(source, definition)));
         entry.scenarios = description::scenarios(definition);
         let tables = &*Box::leak(Box::new(Tables::new(entry.meta, definition, &[])));
-        tables.check_references(definition, &source.text)?;
+        tables.check_references(definition, source.text())?;
         if entry.meta.messages.len() > KINDS_MAX {
             return Err(ProgramError::new(format!(
                 "a program has at most {KINDS_MAX} types of message, with those of its services"
@@ -76,8 +74,7 @@ impl Program {
             timers: leaked(
                 handlers("timers", &definition.timers).chain(handlers("timeouts", &definition.timeouts)),
             ),
-            words: crate::sentences::words_of(&source.text),
-            interner: Interner::default(),
+            words: crate::sentences::words_of(source.text()),
             tables: Mutex::new(vec![(vec![], tables)]),
         })
         .with_valid_defaults()
@@ -124,7 +121,7 @@ impl Program {
 
     /// Returns the line at which the program declares its scenarios.
     pub fn line_of_scenarios(&self) -> Option<u32> {
-        crate::definition::line_of_key(&self.source.text, "scenarios")
+        crate::definition::line_of_key(self.source.text(), "scenarios")
     }
 
     /// Returns the error that has stopped a node, or that a property throws, at the current step of `session`.

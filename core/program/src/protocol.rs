@@ -231,7 +231,7 @@ impl Interpreted {
         if let Ok(Some(facts)) = worded::own_fields(self, msg) {
             worded::summary(&facts, roster)
         } else if self.words_messages() {
-            worded::summary(&worded::message(&msg.json, roster, &self.program.interner), roster)
+            worded::summary(&worded::message(&msg.json, roster), roster)
         } else {
             display::summary(&msg.json, roster)
         }
@@ -240,12 +240,10 @@ impl Interpreted {
     fn message_fields(&self, msg: &Msg) -> Vec<Fact> {
         match worded::own_fields(self, msg) {
             Ok(Some(facts)) => facts,
-            Ok(None) if self.words_messages() => {
-                worded::message(&msg.json, &self.roster, &self.program.interner)
-            }
-            Ok(None) => display::message(&msg.json, &self.roster, &self.program.interner),
+            Ok(None) if self.words_messages() => worded::message(&msg.json, &self.roster),
+            Ok(None) => display::message(&msg.json, &self.roster),
             Err(error) => {
-                let mut facts = display::message(&msg.json, &self.roster, &self.program.interner);
+                let mut facts = display::message(&msg.json, &self.roster);
                 facts.insert(0, Fact::new("error", error));
                 facts
             }

@@ -5,7 +5,6 @@ use crate::data;
 use crate::display::{self, ENVELOPE};
 use crate::error::one_line;
 use crate::inspection;
-use crate::interner::Interner;
 use crate::protocol::Interpreted;
 use crate::reader::Reader;
 use crate::state::Msg;
@@ -44,9 +43,9 @@ pub(crate) fn summary(facts: &[Fact], roster: &[Member]) -> String {
 }
 
 /// Returns the default fields of a built-in program's message.
-pub(crate) fn message(json: &str, roster: &[Member], interner: &Interner) -> Vec<Fact> {
+pub(crate) fn message(json: &str, roster: &[Member]) -> Vec<Fact> {
     let members = members(&data::parse(json).unwrap_or_default(), roster);
-    members.into_iter().map(|(name, value)| Fact { label: interner.text(&name), value }).collect()
+    members.into_iter().map(|(name, value)| Fact { label: name.into(), value }).collect()
 }
 
 /// Words a value without brackets or quotes. A node's name becomes a link, also in a string that lists names with commas.

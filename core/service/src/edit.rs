@@ -46,7 +46,7 @@ pub fn first_run(edited: &Entry) -> Result<Replayed, String> {
 /// # Errors
 /// The run cannot be opened, or the scenario cannot be played. The error is a sentence fragment, to be embedded in a message.
 pub fn replay(catalogue: Catalogue, edited: &Entry, run: &Recipe, step: u64) -> Result<Replayed, String> {
-    let earlier = catalogue.find(&run.protocol).map_err(|error| error.to_string())?;
+    let earlier = catalogue.entry_of(run).map_err(|error| error.to_string())?;
     let mut original = earlier.open(run).map_err(|error| error.to_string())?;
     let is_run = |id: &&str| earlier.scenario(id).is_ok_and(|opened| opened.session.recipe() == *run);
     let (mut session, remarks) = match earlier.scenarios.iter().map(|own| own.id).find(is_run) {
@@ -95,10 +95,10 @@ fn repeat_commands(edited: &Entry, original: &mut Session) -> (Session, String) 
             remarks += &format!(" The setting of “{id}” no longer applies.");
         }
     }
-    let start = edited.open(&Recipe { names, seed, ..Recipe::new(edited.meta.slug) }.with_params(&kept));
+    let start = edited.open(&Recipe { names, seed, ..Recipe::of(edited.meta) }.with_params(&kept));
     let start = start.or_else(|error| {
         remarks += &format!(" The parameters are back at their defaults: {error}.");
-        edited.open(&Recipe { seed, ..Recipe::new(edited.meta.slug) })
+        edited.open(&Recipe { seed, ..Recipe::of(edited.meta) })
     });
     let start = start.expect("a loaded program accepts its defaults");
     let steps_max = length + ADDED_STEPS_MAX;

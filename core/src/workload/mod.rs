@@ -24,7 +24,7 @@ use crate::protocols::gossip::Gossip;
 use crate::recipe::Recipe;
 use crate::time::{MS, S, Time};
 use crate::view::Tone;
-use crate::view::{Lens, NodeView, Rank};
+use crate::view::{Lens, NodeView};
 use crate::world::World;
 #[doc(inline)]
 pub use playground_engine::{history::generated as histories, internal::run_steps};
@@ -83,14 +83,7 @@ impl Protocol for AllToAll {
     fn on_operation(&self, _: &mut Ctx<'_, Self>, _: &mut u64, _: &Operation) {}
 
     fn view(&self, _: &Nodes<Self>, _: NodeId, _: &Lens) -> NodeView {
-        NodeView {
-            role: "node",
-            rank: Rank::Plain,
-            headline: None,
-            quorum: None,
-            belief: None,
-            panels: vec![],
-        }
+        NodeView::new("node")
     }
 
     fn timer_label(&self, (): ()) -> &'static str {

@@ -10,7 +10,7 @@ use crate::protocol::{Cast, Role};
 use crate::protocol::{Ctx, Nodes, Protocol};
 use crate::protocol::{Message, MessageKind};
 use crate::view::Tone;
-use crate::view::{Lens, NodeView, Rank};
+use crate::view::{Lens, NodeView};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The protocol: three servers and a configurable number of clients.
@@ -247,14 +247,7 @@ impl Protocol for PaxosRegister {
     }
 
     fn view(&self, _: &Nodes<Self>, _: NodeId, _: &Lens) -> NodeView {
-        NodeView {
-            role: "node",
-            rank: Rank::Plain,
-            headline: None,
-            quorum: None,
-            belief: None,
-            panels: vec![],
-        }
+        NodeView::new("node")
     }
 
     fn timer_label(&self, (): ()) -> &'static str {

@@ -72,7 +72,7 @@ fn try_tasks(catalogue: Catalogue, markdown: &str) -> (u32, Vec<(String, String)
 /// Plays allowed random actions, and goes on after a dead end. Returns the reason of the first dead end, and the run.
 fn attempt(catalogue: Catalogue, grader: &mut Grader, seed: u64) -> (Option<String>, Session) {
     let task = grader.task().clone();
-    let mut session = catalogue.find(&task.start.protocol).unwrap().open(&task.start).unwrap();
+    let mut session = catalogue.entry_of(&task.start).unwrap().open(&task.start).unwrap();
     session.seek(task.start.length);
     let (mut chance, mut reason) = (Chance::new(seed), None);
     for _ in 0..16 {

@@ -73,13 +73,13 @@ fn another_run_is_no_renaming_and_the_answers_run_out() {
         let mut session = open(&found.recipe).unwrap();
         session.back();
         let Some((_, Command::Crash(node))) = found.recipe.commands.last() else { panic!("{found:?}") };
-        roles.push(session.frame(&Default::default()).nodes[node.index()].view.role);
+        roles.push(session.frame(&Default::default()).nodes[node.index()].view.role.clone());
         finder.find_another();
     }
     roles.sort_unstable();
     assert_eq!(
         (roles, finder.verdict()),
-        (vec!["follower", "leader"], FindVerdict::NotFound(NoProof::NoOther))
+        (vec!["follower".into(), "leader".into()], FindVerdict::NotFound(NoProof::NoOther))
     );
 }
 
@@ -156,7 +156,7 @@ fn a_bad_condition_is_refused() {
 #[test]
 fn every_system_has_suggestions_and_each_can_be_searched_for() {
     for entry in entries() {
-        let start = Recipe::new(entry.meta.slug);
+        let start = Recipe::of(entry.meta);
         let suggestions = suggestions(&open(&start).unwrap());
         assert!(!suggestions.is_empty(), "{}", entry.meta.slug);
         for condition in suggestions.iter().map(|own| own.condition.as_str()) {

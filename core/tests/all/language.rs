@@ -78,7 +78,7 @@ fn whatever_hands_do_can_be_written_as_text() {
     let mut chance = Chance::new(11);
     for entry in catalogue() {
         for seed in 0..12 {
-            let mut session = entry.open(&Recipe { seed, ..Recipe::new(entry.meta.slug) }).unwrap();
+            let mut session = entry.open(&Recipe { seed, ..Recipe::of(entry.meta) }).unwrap();
             for _ in 0..80 {
                 let frame = session.frame(&Lens::default());
                 if session.command(random_command(&mut chance, entry.meta, &frame)).is_err() {
@@ -247,11 +247,11 @@ fn time_passes_also_where_nothing_happens() {
             "protocol lock\nwith job-ms 0\nlinks take 10 ms\nc1 locks x\nuntil c1 is holder\npause c1\n{lines}\nopen here"
         );
         let frame = open_text(&text).frame(&playground_core::view::Lens::BARE);
-        (frame.now.us(), frame.nodes[0].view.role)
+        (frame.now.us(), frame.nodes[0].view.role.clone())
     };
-    assert_eq!(end("run 900 ms\nrun 900 ms"), (1_820_000, "wrongly sure"));
-    assert_eq!(end("until 500 ms"), (500_000, "holder"));
-    assert_eq!(end("run at most 900 ms"), (20_000, "holder"));
+    assert_eq!(end("run 900 ms\nrun 900 ms"), (1_820_000, "wrongly sure".into()));
+    assert_eq!(end("until 500 ms"), (500_000, "holder".into()));
+    assert_eq!(end("run at most 900 ms"), (20_000, "holder".into()));
 }
 
 #[test]
@@ -298,4 +298,12 @@ fn a_number_with_a_thousands_separator_is_not_read_as_two() {
         let error = all_systems::parse(&format!("protocol raft\n{line}")).err().unwrap();
         assert!(error.text.contains("” is ambiguous: write a number without commas"), "{line}: {error}");
     }
+}
+
+#[test]
+fn a_wait_with_again_that_never_ends_explains_that_word() {
+    let mut session = playground_core::registry::open(&playground_core::recipe::Recipe::new("raft")).unwrap();
+    let text = "until there is a leader\nisolate leader\nuntil there is a leader again";
+    let error = playground_core::script::play_on(&mut session, text).unwrap_err().to_string();
+    assert!(error.contains("“again” waits for the condition to turn from false to true"), "{error}");
 }

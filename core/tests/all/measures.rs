@@ -230,7 +230,7 @@ fn a_proposal_is_decided_after_the_delays_of_the_papers() {
 #[test]
 fn consensus_time_is_measured_where_something_is_proposed() {
     for entry in catalogue() {
-        let session = entry.open(&Recipe::new(entry.meta.slug)).unwrap();
+        let session = entry.open(&Recipe::of(entry.meta)).unwrap();
         let values = session.measures().values;
         let median = values.iter().find(|value| value.id == "consensus-time-p50");
         let proposes = matches!(entry.meta.slug, "raft" | "paxos" | "multi-paxos" | "pbft");

@@ -24,7 +24,7 @@ fn facts(session: &Session) -> Vec<String> {
         Panel::Facts { facts, .. } => Some(facts),
         _ => None,
     });
-    let told = |fact: &Fact| [fact.label, " ", &fact.value.say(frame.roster())].concat();
+    let told = |fact: &Fact| [&fact.label, " ", &fact.value.say(frame.roster())].concat();
     facts.unwrap().iter().map(told).collect()
 }
 
@@ -140,10 +140,10 @@ fn a_lost_write_leads_to_the_ok_that_was_said_to_it() {
             rows.iter().map(|row| row.iter().map(|cell| cell.say(frame.roster())).collect()).collect();
         assert_eq!(rows, [["x ← 7", "c1", "n1"]]);
         assert_eq!(measured(&session, "lost-writes"), Some(1_000), "step {step}");
-        leads.push((frame.nodes[0].view.role, own[0]));
+        leads.push((frame.nodes[0].view.role.clone(), own[0]));
     }
     assert!(leads.iter().all(|(_, lead)| *lead == leads[0].1), "{leads:?}");
-    assert_eq!((leads[0].0, leads.last().unwrap().0), ("crashed", "backup"));
+    assert_eq!((&*leads[0].0, &*leads.last().unwrap().0), ("crashed", "backup"));
     let Lead::Told { step, to } = leads[0].1 else { panic!("it leads to a message") };
     let said = session.steps(step..step + 1).remove(0);
     assert_eq!((said.node, said.marks), (Some(NodeId(0)), vec![MarkKind::Decided]));

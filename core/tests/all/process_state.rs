@@ -20,11 +20,6 @@ const STATE: &[(&str, &str, &str)] = &[
         "Only Ctrl-C sets it, and interrupted work says that it was stopped.",
     ),
     (
-        "core/engine/src/run/program_source.rs",
-        "KNOWN",
-        "The key is the hash of the source, and there is no limit.",
-    ),
-    (
         "core/program/quickjs/src/lib.rs",
         "INSTANCE",
         "A load replaces it, and a call that fails is repeated in a new one.",

@@ -15,7 +15,7 @@ use playground_core::trace::MarkKind;
 use playground_core::view::{Frame, Lens, MemberKind, Panel};
 
 fn begin(entry: &Entry) -> Session {
-    let mut session = entry.open(&Recipe { seed: 1, ..Recipe::new(entry.meta.slug) }).unwrap();
+    let mut session = entry.open(&Recipe { seed: 1, ..Recipe::of(entry.meta) }).unwrap();
     (0..20).for_each(|_| assert!(session.step()));
     session
 }
@@ -190,14 +190,14 @@ fn a_threshold_above_its_window_is_never_reached_and_says_so() {
         let text = format!("protocol circuit-breaker\nwith n 1, failures {failures}\ns1 fails 10\n");
         let client = frame(&played(&text, Time(5 * S))).nodes.remove(1);
         let facts = client.view.panels.iter().find_map(|panel| match panel {
-            Panel::Facts { title: "Breaker", facts, .. } => Some(facts),
+            Panel::Facts { title, facts, .. } if title == "Breaker" => Some(facts),
             _ => None,
         });
         let fact = facts.unwrap().iter().find(|fact| fact.label == "opens at").unwrap();
-        (client.view.role, client.say(&fact.value))
+        (client.view.role.clone(), client.say(&fact.value))
     };
-    assert_eq!(opens_at(10), ("open", "10 failures in 10 calls".into()));
-    assert_eq!(opens_at(11), ("closed", "never: 11 failures in 10 calls".into()));
+    assert_eq!(opens_at(10), ("open".into(), "10 failures in 10 calls".into()));
+    assert_eq!(opens_at(11), ("closed".into(), "never: 11 failures in 10 calls".into()));
 }
 
 /// Returns the sentences that explain the last step.

@@ -8,7 +8,7 @@ use playground_core::view::Lens;
 
 /// Returns a run with several branches, forked from each other at random steps.
 fn grown(entry: &Entry, seed: u64) -> Session {
-    let mut session = entry.open(&Recipe { seed, ..Recipe::new(entry.meta.slug) }).unwrap();
+    let mut session = entry.open(&Recipe { seed, ..Recipe::of(entry.meta) }).unwrap();
     let mut chance = Chance::new(seed);
     session.seek(60);
     for _ in 0..8 {

@@ -29,7 +29,7 @@ fn every_value_of_a_slider_is_read_back_and_can_be_undone() {
     let mut seen = 0;
     for entry in catalogue() {
         for slider in entry.meta.sliders {
-            let mut session = open(&Recipe::new(entry.meta.slug)).unwrap();
+            let mut session = open(&Recipe::of(entry.meta)).unwrap();
             let before = read(&session, slider, NodeId(0)).unwrap();
             for value in (slider.range.0..=slider.range.1).step_by(slider.step as usize) {
                 turn(&mut session, slider, NodeId(0), value);
@@ -123,7 +123,7 @@ fn advice_stands_beside_a_parameter_as_long_as_it_is_true() {
         play_to_end(&["protocol ", text, "\n"].concat()).advice(param).unwrap_or_default()
     };
     for entry in catalogue() {
-        let session = open(&Recipe::new(entry.meta.slug)).unwrap();
+        let session = open(&Recipe::of(entry.meta)).unwrap();
         for own in entry.meta.advice {
             assert!(entry.meta.params.iter().any(|spec| spec.id == own.param), "{}", own.param);
             assert_eq!(session.advice(own.param), None, "{} makes sense as it is", entry.meta.slug);

@@ -40,7 +40,7 @@ pub(crate) fn shown_ids(entry: &Entry, scenario: &Scenario, plain: &mut Session,
     let mut ids = names(plain);
     // A link holds a limited number of names.
     ids.truncate(32);
-    let mut start = scenario.begins(entry.meta.slug);
+    let mut start = scenario.begins(entry.meta);
     // `A` and `S` are also words of the language.
     let name = |at: usize| ["A", "S"].get(at).map_or_else(|| format!("Zed{at}x"), ToString::to_string);
     start.names.extend(ids.iter().enumerate().map(|(at, id)| (id.to_string(), name(at).to_string())));

@@ -221,7 +221,7 @@ fn rafts_tour_answers_a_harmless_cut_an_early_heal_and_another_crash() {
         (open(entry, tour, tour.seed), TourProgress::new(tour), vec![]);
     while progress.place().0 < progress.place().1 {
         let Some(commands) = progress.advance(&session, &session.frame(&Lens::default())) else {
-            // Back from a detour, the turn is still to be taken.
+            // Back from other steps, the turn is still to be taken.
             let turn = progress.take_turn(&session, &session.frame(&Lens::default()));
             turn.into_iter().for_each(|command| _ = session.command(command));
             assert!(session.present() < 2_000 && session.step(), "hangs at {:?}", progress.place());

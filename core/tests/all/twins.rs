@@ -129,7 +129,7 @@ fn explored(entry: &Entry, params: &Params) -> (Ending, Option<(&'static str, us
     let small = SMALL.iter().filter_map(least).filter(|(id, _)| is_free(id));
     let params = small.chain(params.iter().copied()).map(|(id, value)| (id.into(), value)).collect();
     let bounds = Bounds { states_max: 60_000, timers: Some(2), crashes: 1, ..Bounds::default() };
-    let mut exploration = explore(&Recipe { params, ..Recipe::new(entry.meta.slug) }, bounds).unwrap();
+    let mut exploration = explore(&Recipe { params, ..Recipe::of(entry.meta) }, bounds).unwrap();
     let ending = exploration.run(u64::MAX).ended.unwrap();
     let found = exploration.counterexample().map(|found| (found.property, found.moves.len()));
     assert_eq!(ending == Ending::Violation, found.is_some());

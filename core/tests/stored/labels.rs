@@ -7,6 +7,7 @@ use playground_core::protocol::Meta;
 use playground_core::registry::Systems as _;
 use playground_core::session::Session;
 use playground_core::view::{Lens, Panel};
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 const STORED: &str = concat!(
@@ -18,7 +19,7 @@ const STORED: &str = concat!(
 const RENAMED: &str = include_str!("../../engine/src/stored/renamed_labels.txt");
 
 /// Labels, each after its kind.
-type Labels = BTreeSet<(&'static str, &'static str)>;
+type Labels = BTreeSet<(&'static str, Cow<'static, str>)>;
 
 /// Returns the labels that a protocol declares.
 pub(crate) fn declared(meta: &Meta) -> Labels {
@@ -29,7 +30,7 @@ pub(crate) fn declared(meta: &Meta) -> Labels {
     labels.extend(meta.messages.iter().map(|kind| ("message", kind.name)));
     labels.extend(meta.behaviours.iter().map(|behaviour| ("behaviour", behaviour.name)));
     labels.extend(meta.marks.iter().map(|(_, words)| ("mark", words[0])));
-    labels
+    labels.into_iter().map(|(kind, label)| (kind, label.into())).collect()
 }
 
 /// Returns the labels of the values, timers and flags that a run shows.
@@ -39,17 +40,19 @@ pub(crate) fn shown(session: &mut Session) -> Labels {
     for tenth in 0..=10 {
         session.seek(length * tenth / 10);
         for node in session.frame(&Lens::default()).nodes.into_iter().take(20) {
-            labels.extend(node.timers.iter().map(|timer| ("timer", timer.label)));
-            labels.extend(node.view.headline.iter().map(|fact| ("value", fact.label)));
+            labels.extend(node.timers.iter().map(|timer| ("timer", timer.label.into())));
+            labels.extend(node.view.headline.iter().map(|fact| ("value", fact.label.clone())));
             for panel in node.view.panels {
                 match panel {
                     Panel::Facts { facts, .. } => {
-                        labels.extend(facts.iter().map(|fact| ("value", fact.label)))
+                        labels.extend(facts.iter().map(|fact| ("value", fact.label.clone())))
                     }
                     Panel::Table { columns, .. } => {
-                        labels.extend(columns.iter().map(|column| ("value", *column)))
+                        labels.extend(columns.iter().map(|column| ("value", column.clone())))
                     }
-                    Panel::Log(log) => labels.extend(log.flags.iter().map(|flag| ("flag", flag.label))),
+                    Panel::Log(log) => {
+                        labels.extend(log.flags.iter().map(|flag| ("flag", flag.label.into())))
+                    }
                     _ => {}
                 }
             }
@@ -71,7 +74,7 @@ pub(crate) fn lost(slug: &str, current: &Labels) -> Vec<String> {
             "protocol" => all_systems::catalogue().slug_named(label) == Some(slug),
             _ => {
                 current.iter().any(|own| own.0 == kind && own.1.eq_ignore_ascii_case(label))
-                    || renamed.any(|new| current.contains(&(kind, new)))
+                    || renamed.any(|new| current.contains(&(kind, new.into())))
             }
         };
         if !is_found {

@@ -18,7 +18,7 @@ fn a_returning_visitor_finds_a_system_by_a_word_and_gets_its_tour() {
     Visit::wide().still().run("catalogue", "?", |page| {
         ready(page)?;
         assert_eq!(page.text("h1")?, "Raft · A cut-off leader loses an entry");
-        assert_eq!(step(page)?, 0);
+        assert_eq!(step(page)?, 8, "after the election, at the first write");
         // In a document without a link to another page, axe takes every link to a scenario for a skip link.
         open_panel(page, "Run")?;
         open_with_thumbnails(page)?;

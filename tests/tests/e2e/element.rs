@@ -258,7 +258,7 @@ fn a_clicker_steps_an_element_and_then_moves_on() {
 
         // The same with the focus in the frame.
         assert_eq!(press(page, "PageUp")?.0, 1);
-        page.eval("return a.reset()")?;
+        page.eval("return a.seek(1)")?;
         page.click("#a")?;
         click_through(page)?;
 

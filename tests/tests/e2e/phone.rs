@@ -85,7 +85,7 @@ fn look_up_a_term_and_step(page: &Page) -> Result<()> {
     click_text(page, ".story .term", "majority")?;
     assert!(page.text(".notice")?.contains("more than half"));
     page.tap(".playback-buttons .step")?;
-    at_step(page, 1)?;
+    at_step(page, 9)?;
     page.eval("scrollTo(0, 0)")?;
     assert_eq!(place(page, "[data-lit=n3] .node-card")?, before);
     Ok(())

@@ -34,7 +34,7 @@ fn a_typed_schedule_is_played_and_continued_by_hand() {
         any_says(page, ".stage-box", "T1a has committed. T3a has committed.")?;
 
         // The list follows the next run, whose mode is option 0.
-        page.eval("location.hash = 'transactions/locking'")?;
+        page.eval("location.hash = 'transactions/locking@0'")?;
         page.wait_until("return document.querySelector('.schedule-form select')?.value === '0'")?;
 
         page.click(".node > [aria-label^='c1']")?;

@@ -15,7 +15,7 @@ const LAPTOP: Visit = DESKTOP.sized(1366, 657);
 fn the_nodes_fill_a_large_stage_and_move_only_for_a_tool() {
     LAPTOP.run("side-panel", "#raft", |page| {
         ready(page)?;
-        assert_eq!(step(page)?, 0);
+        assert_eq!(step(page)?, 8);
         for (visit, share, margin) in [(LAPTOP, 0.45, 6.0), (DESKTOP, 0.6, 12.0)] {
             resize(page, visit)?;
             open_run(page, "raft@174")?;
@@ -72,7 +72,7 @@ fn drag_from_a_card_without_cutting(page: &Page) -> Result<()> {
     open_run(page, "raft")?;
     let (left, right) = (page.center("[data-lit=n4] .role")?, page.center("[data-lit=n1] .role")?);
     page.drag(&[left, (left.0, left.1 + 110.0), (right.0, right.1 + 110.0)])?;
-    assert_eq!((step(page)?, page.count(".fence, .tick")?), (0, 0));
+    assert_eq!((step(page)?, page.count(".fence, .tick")?), (8, 0));
     Ok(())
 }
 

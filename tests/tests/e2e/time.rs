@@ -106,7 +106,7 @@ fn check_that_events_stay_at_their_times(page: &Page) -> Result<()> {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_run_is_played_faster_and_faster_to_its_end() {
-    Visit::wide().manual_clock().run("speeds", "?speed=0.001", |page| {
+    Visit::wide().manual_clock().run("speeds", "?speed=0.001#raft@0", |page| {
         ready(page)?;
         watch_the_time_between_two_events(page)?;
         set_value(page, ".speed-pick", "Clock 1:30")?;

@@ -211,7 +211,7 @@ struct TwinInfo {
 impl ProtocolInfo {
     fn new(entry: &Entry) -> Result<Self> {
         let meta = entry.meta;
-        let session = entry.open(&Recipe::new(meta.slug))?;
+        let session = entry.open(&Recipe::of(meta))?;
         let address = |scenario: &Scenario| format!("{}/{}", meta.slug, scenario.id);
         let scenario = |own: &Scenario| ScenarioInfo {
             id: own.id,

@@ -54,7 +54,7 @@ pub fn start(
 ) -> Result<Run> {
     let entry = find_protocol(catalogue(), &arguments::text("protocol", name)?)?;
     let options = arguments::options(options)?;
-    let mut recipe = Recipe::new(entry.meta.slug);
+    let mut recipe = Recipe::of(entry.meta);
     if let Some(Seed(seed)) = options.seed {
         recipe.seed = seed;
     }

@@ -87,7 +87,7 @@ fn survey_of(slide: &Slide, run: &RunState) -> Option<Survey> {
             return Some(Survey::of(&mut session, None));
         }
     }
-    let mut session = protocols::find(&slide.run.protocol).ok()?.open(&slide.run).ok()?;
+    let mut session = protocols::entry_of(&slide.run).ok()?.open(&slide.run).ok()?;
     Some(Survey::of(&mut session, slide.plays_from))
 }
 

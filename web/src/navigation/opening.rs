@@ -58,7 +58,11 @@ impl Opening {
                 first_run_of_named_protocol(&fragment)
             }
         };
-        let run = run.unwrap_or_else(|| default_run(step));
+        let mut run = run.unwrap_or_else(|| default_run(step));
+        // A question is about the whole scenario, and its goal may depend on the first steps.
+        if query.goal.is_some() && step.is_none() {
+            run.include_skipped_steps();
+        }
         let length = run.session.borrow().length();
         let opens_at_end = run.pending_seek.is_some() || run.frame.step == length;
         if opens_at_end && step.is_some_and(|step| step > length) {

@@ -259,7 +259,7 @@ fn review_view(progress: &TourProgress, frame: &Frame) -> TourView {
 pub fn open(entry: &'static Entry) -> Result<Run, OpenError> {
     let Some(tour) = entry.meta.tour else { return Run::first(entry) };
     let params = tour.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-    let mut run = Run::open(&Recipe { params, seed: tour.seed, ..Recipe::new(entry.meta.slug) }, None)?;
+    let mut run = Run::open(&Recipe { params, seed: tour.seed, ..Recipe::of(entry.meta) }, None)?;
     run.has_tour = true;
     Ok(run)
 }

@@ -8,6 +8,7 @@ use crate::parts;
 use futures::future::join;
 use js_sys::Reflect;
 use playground_engine::entry::{Entry, OpenError};
+use playground_engine::recipe::Recipe;
 use playground_engine::session::Session;
 use playground_engine::view::PropertyView;
 use playground_program::interpreter::Interpreter;
@@ -76,6 +77,14 @@ pub fn first() -> &'static Entry {
 /// No protocol with the slug has loaded.
 pub fn find(slug: &str) -> Result<&'static Entry, OpenError> {
     catalogue().find(slug)
+}
+
+/// Returns the protocol of a recipe.
+///
+/// # Errors
+/// The protocol has not loaded.
+pub fn entry_of(recipe: &Recipe) -> Result<&'static Entry, OpenError> {
+    catalogue().entry_of(recipe)
 }
 
 /// Returns whether a slug is that of a user's program, and not of a built-in one.

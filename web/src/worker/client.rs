@@ -111,9 +111,12 @@ struct State {
 
 impl State {
     fn send(&mut self, request: Request) {
-        // A recipe or a run text names its program only by its slug.
-        let unsent = PROGRAMS.sources().into_iter().filter(|own| !self.sent_slugs.contains(&own.slug));
-        let sources = Vec::from_iter(unsent.map(|own| (own.slug.clone(), own.text.clone())));
+        // A run text names its program only by its slug.
+        let unsent = PROGRAMS
+            .sources()
+            .into_iter()
+            .filter(|own| self.sent_slugs.iter().all(|slug| slug != own.slug()));
+        let sources = Vec::from_iter(unsent.map(|own| (own.slug().to_owned(), own.text().to_owned())));
         self.sent_slugs.extend(sources.iter().map(|(slug, _)| slug.clone()));
         self.queue.extend((!sources.is_empty()).then_some(Request::Define(sources)));
         self.queue.push_back(request);

@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 /// Returns the object of one protocol.
 pub(super) fn entry(entry: &Entry) -> Result<Value> {
     let meta = entry.meta;
-    let session = entry.open(&Recipe::new(meta.slug))?;
+    let session = entry.open(&Recipe::of(meta))?;
     let anomalies = session.anomaly_specs().into_iter();
     let anomalies =
         anomalies.map(|kind| json!({"id": kind.id(), "title": kind.title(), "condition": kind.condition()}));

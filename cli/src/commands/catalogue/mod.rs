@@ -32,15 +32,14 @@ pub(crate) struct Catalogue {
 impl Catalogue {
     pub(super) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
         let chosen = self.protocol.as_deref().map(|name| protocol(name, console)).transpose()?;
-        console.offer(|| {
-            Some(chosen.map_or_else(Page::catalogue, |entry| Page::run(&Recipe::new(entry.meta.slug))))
-        });
+        console
+            .offer(|| Some(chosen.map_or_else(Page::catalogue, |entry| Page::run(&Recipe::of(entry.meta)))));
         if !self.format.wants_summary(console) {
             let entries = chosen.map_or_else(|| catalogue().all().collect(), |entry| vec![entry]);
             let entries = entries.into_iter().map(json::entry).collect::<Result<Value>>()?;
             console.print_json(format_args!("{entries:#}"))?;
         } else if let Some(entry) = chosen {
-            let session = entry.open(&Recipe::new(entry.meta.slug))?;
+            let session = entry.open(&Recipe::of(entry.meta))?;
             console.report(|report| summary::details(report, entry, &session))?;
         } else {
             console.report(summary::overview)?;

@@ -82,7 +82,9 @@ fn counterexample(report: &mut Report, verdict: &Verdict, found: &Counterexample
     }
     report.heading("Link");
     report.line(&[(PLAIN, "  "), (LITERAL, &found.recipe.to_link())]);
-    report.line(&[(FAINT, "  Pass it to “quorum replay”, or put it after # in the page's address.")]);
+    if !found.recipe.link_lacks_source() {
+        report.line(&[(FAINT, "  Pass it to “quorum replay”, or put it after # in the page's address.")]);
+    }
 }
 
 fn no_counterexample(report: &mut Report, search: &Search) {

@@ -94,7 +94,12 @@ impl Export {
             console.note(note);
         }
         let run = Run::named(&self.run, console)?;
-        let opened = run.open(console)?;
+        let mut opened = run.open(console)?;
+        if let Run::Address(address) = &run
+            && address.names_scenario_start()
+        {
+            opened = opened.without_empty_start();
+        }
         if !options.has_range() {
             if self.at.is_none() {
                 run.note_unused_lines(&opened, console);

@@ -23,7 +23,10 @@ impl Tag {
         if let Some((_, why)) = link_overflow(&recipe) {
             return Err(error!("{why}"));
         }
-        let entry = catalogue().find(&recipe.protocol)?;
+        if recipe.link_lacks_source() {
+            return Err(error!("the program is too long for a link, so a tag cannot open it"));
+        }
+        let entry = catalogue().entry_of(&recipe)?;
         let scenario = match run {
             Run::Address(Address { target: Target::Named { scenario, .. }, .. }) => {
                 entry.scenarios.iter().find(|own| scenario.as_ref().is_none_or(|id| id == own.id))

@@ -90,7 +90,7 @@ fn text_of(run: &Run, console: &mut Console<'_>) -> Result<String> {
     let opened = run.open(console)?;
     let recipe = opened.session.recipe();
     console.offer(|| Some(Page::run_at(&recipe, opened.opens_at)));
-    Ok(script::write(catalogue().find(&recipe.protocol)?, &recipe, opened.opens_at)?)
+    Ok(script::write(catalogue().entry_of(&recipe)?, &recipe, opened.opens_at)?)
 }
 
 /// A run at its last step.

@@ -22,7 +22,7 @@ pub(super) fn print(console: &mut Console<'_>, played: &mut Played, lists_all: b
     let mut rows = Vec::from_iter(findings.properties.iter().flat_map(|own| verdict(session, own)));
     let unanswered = session.describe_unanswered();
     rows.extend(unanswered.map(|text| [cell(WARNING, Session::UNANSWERED), cell(PLAIN, text)]));
-    let title = title(catalogue().find(&recipe.protocol)?, &recipe);
+    let title = title(catalogue().entry_of(&recipe)?, &recipe);
     let (steps, time, fingerprint) =
         (counted(session.present(), "step"), session.now(), session.fingerprint());
     console.report(|report| {

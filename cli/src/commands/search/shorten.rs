@@ -35,7 +35,7 @@ impl Shorten {
     pub(in crate::commands) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
         let (run, aliases) = self.bad_run.open(console)?;
         let request = Request { run, outcome: self.bad_run.outcome(), aliases };
-        let meta = catalogue().find(&request.run.protocol)?.meta;
+        let meta = catalogue().entry_of(&request.run)?.meta;
         let mut task = shorten::Shorten::start(catalogue(), request).map_err(explain)?;
         let monitor = Monitor::start(console.environment, &self.time_limit);
         monitor.phase("{human_pos} of {human_len} actions left, {msg}");

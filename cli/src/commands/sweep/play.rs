@@ -17,7 +17,7 @@ const BAR: &str = "Sweeping [{bar:20}] {human_pos}/{human_len} runs, {eta} left"
 /// Returns the settings of each run, what happens in it, and a hash that tells that source from any other.
 pub(super) fn source(setup: &Setup, console: &mut Console<'_>) -> Result<(Recipe, Source, u64)> {
     let (start, source, hash) = match &setup.run {
-        None => (Recipe::new(setup.entry.meta.slug), Source::idle(), 0),
+        None => (Recipe::of(setup.entry.meta), Source::idle(), 0),
         Some(Run::Text { text, name }) => {
             let script = catalogue().parse_script(text).map_err(|error| error!("{name}, {error}"))?;
             // Copies of a text on different machines may differ in line ends and byte order marks.

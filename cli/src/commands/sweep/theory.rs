@@ -28,7 +28,7 @@ pub(super) fn print(
     console: &mut Console<'_>,
 ) -> Result<()> {
     let run = match &setup.run {
-        None => Recipe::new(setup.entry.meta.slug),
+        None => Recipe::of(setup.entry.meta),
         Some(Run::Text { text, name }) => {
             theory::opening_of_text(catalogue(), text).map_err(|error| error!("{name}, {error}"))?
         }
@@ -86,7 +86,7 @@ pub(super) fn print(
 pub(super) fn set_with_hint(setup: &mut Setup, text: &str) -> Result<()> {
     let entry = setup.entry;
     setup.set(text).map_err(|error| match error {
-        Error::Message(why) if theory::with_settings(entry, &Recipe::new(entry.meta.slug), text).is_ok() => {
+        Error::Message(why) if theory::with_settings(entry, &Recipe::of(entry.meta), text).is_ok() => {
             error!("{why}; --theory-only evaluates a formula for larger values")
         }
         other => other,

@@ -120,9 +120,9 @@ fn without_confinement_a_lab_is_refused_unless_the_lecturer_opts_out() {
 #[test]
 fn a_program_inside_a_link_is_never_run_so_tasks_need_no_confinement() {
     let folder = folder_with("confinement-links", PLAIN);
-    let source = ProgramSource::add(&(ENDLESS_CALL.to_owned() + &solution())).unwrap();
-    folder
-        .write("a.csv", with_links(&format!("Name,Link\nA,#{}\nB,$1", Recipe::new(&source.slug).to_link())));
+    let text = ENDLESS_CALL.to_owned() + &solution();
+    let run = Recipe { source: ProgramSource::new(&text), ..Recipe::new(&ProgramSource::slug_of(&text)) };
+    folder.write("a.csv", with_links(&format!("Name,Link\nA,#{}\nB,$1", run.to_link())));
     without_seccomp(libc::ENOSYS, || {
         assert_eq!(totals(&graded(&folder, "a.csv --task depose")), "A: 0, B: 1")
     });

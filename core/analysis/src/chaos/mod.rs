@@ -115,7 +115,7 @@ pub fn run_with(
     let recipe = Recipe {
         params: params.iter().map(|(id, value)| ((*id).into(), *value)).collect(),
         seed,
-        ..Recipe::new(entry.meta.slug)
+        ..Recipe::of(entry.meta)
     };
     let mut session = entry.open(&recipe)?;
     let session = &mut session;

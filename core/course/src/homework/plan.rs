@@ -66,7 +66,7 @@ impl Assignment {
 
     /// Returns whether the tasks come from the lesson `title`, as far as their own title shows.
     pub fn is_from(&self, title: &str) -> bool {
-        self.title == title || self.title.strip_prefix("Homework: ") == Some(title)
+        self.title == title || self.title == crate::lesson::homework_title(title)
     }
 }
 
@@ -136,7 +136,7 @@ impl Plan {
         let tasks = &assignment.tasks;
         let only_task = select(tasks, assignment.selected.as_deref())?;
         for task in tasks {
-            catalogue.find(&task.start.protocol).map_err(|error| error.to_string())?;
+            catalogue.entry_of(&task.start).map_err(|error| error.to_string())?;
         }
         let mut graded =
             tasks.iter().enumerate().filter(|(index, _)| only_task.is_none_or(|only| only == *index));

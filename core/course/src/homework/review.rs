@@ -22,7 +22,7 @@ const CONCERNS: [&str; 9] = [
     "work under another student's name or id",
     "a sample solution that is public",
     "work that matches nobody in the roster",
-    "something that could not be graded, such as text, a file or an address without a run",
+    "something that could not be graded, such as text, a file, or a run from before a correction",
 ];
 
 /// Adds remarks to `marks`, and returns one warning for each concern. `students` holds the rows of each mark.

@@ -80,7 +80,7 @@ impl ProtectionCheck {
     /// The task has no `protection:`, its protocol is not in the catalogue, or its goal is not valid with the rule enabled.
     pub fn new(catalogue: Catalogue, task: &Task) -> Result<Self, String> {
         let protection = task.protection.as_ref().ok_or("the task names no protecting rule")?;
-        let entry = catalogue.find(&task.start.protocol).map_err(|error| error.to_string())?;
+        let entry = catalogue.entry_of(&task.start).map_err(|error| error.to_string())?;
         let allows = |action| task.allows_kind(action);
         let mut query = FindQuery::new(&task.whole_goal());
         query.kinds = FAULTS.iter().filter(|(_, action)| allows(*action)).map(|(kind, _)| *kind).collect();

@@ -117,9 +117,8 @@ pub(super) fn compile(
     diagnostics.sort_by_key(|diagnostic| (diagnostic.line, diagnostic.column));
     let is_sound = diagnostics.iter().all(|diagnostic| diagnostic.severity == Severity::Warning);
     let lesson = title.ok().filter(|_| is_sound).map(|title| {
-        let needs_prefix = is_homework && !title.to_ascii_lowercase().contains("homework");
-        let title = if needs_prefix { format!("Homework: {title}") } else { title };
-        let mut systems = pages.iter().filter_map(|page| catalogue.find(&page.run.protocol).ok());
+        let title = if is_homework { homework_title(&title) } else { title };
+        let mut systems = pages.iter().filter_map(|page| catalogue.entry_of(&page.run).ok());
         let has_corrected_system = systems.any(|entry| revisions::of_system(entry.meta) > UNSTATED);
         let lesson = Lesson {
             title,
@@ -306,4 +305,9 @@ impl Compiler {
         let points = played.filter(|_| slides.is_empty() && is_continued).map(|own| own.turning_points(span));
         (slides, points.unwrap_or_default())
     }
+}
+
+/// Returns the title of the homework that is made from the lesson `title`.
+pub(crate) fn homework_title(title: &str) -> String {
+    if title.to_ascii_lowercase().contains("homework") { title.into() } else { format!("Homework: {title}") }
 }

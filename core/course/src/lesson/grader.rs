@@ -5,9 +5,10 @@ use super::dead_end::{self, DeadEnd};
 use super::faults::count_faults;
 use super::missing;
 use super::replay::Replay;
-use super::settings::{changed_settings, have_same_steps, with_newer_rule};
+use super::settings::changed_settings;
 use super::task::Task;
 use super::{RUN_STEPS_MAX, TASK_STEPS_MAX};
+use crate::stored::{have_same_steps, with_newer_rule};
 use playground_engine::action::Command;
 use playground_engine::entry::Entry;
 use playground_engine::recipe::Recipe;
@@ -126,12 +127,12 @@ impl Grader {
     /// # Errors
     /// The task's protocol is not in the catalogue.
     pub fn new(catalogue: Catalogue, task: &Task) -> Result<Self, String> {
-        let entry = catalogue.find(&task.start.protocol).map_err(|error| error.to_string())?;
+        let entry = catalogue.entry_of(&task.start).map_err(|error| error.to_string())?;
         let slug = entry.meta.slug;
         let alike = entry
             .scenarios
             .iter()
-            .filter(|own| changed_settings(entry, &task.start, &own.begins(slug)).is_empty());
+            .filter(|own| changed_settings(entry, &task.start, &own.begins(entry.meta)).is_empty());
         let played = alike.filter_map(|own| {
             Some((format!("{slug}/{}", own.id), entry.scenario(own.id).ok()?.session.recipe()))
         });

@@ -61,6 +61,7 @@ mod writing_system;
 
 pub use actions::ActionKind;
 pub use challenge::{ProtectionCheck, ProtectionVerdict};
+pub(crate) use compile::homework_title;
 pub use compile::{Progress, check, check_for};
 pub use dead_end::DeadEnd;
 pub use diagnostic::{Diagnostic, Severity};
@@ -72,6 +73,7 @@ pub use lab::{Lab, Stage};
 pub use prechecked::Prechecked;
 pub use prose::{MATH_ATTRIBUTES, MATH_ELEMENTS, Prose, Tag, TextRun, text_runs};
 pub(crate) use public_solutions::PublicSolutions;
+pub(crate) use settings::changed_settings;
 pub use slide::PageSlide;
 pub(crate) use slide::Span;
 pub use student::StudentId;

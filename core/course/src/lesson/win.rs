@@ -82,7 +82,7 @@ pub struct RepeatedAttack {
 impl Win {
     /// Describes `run`, which must pass `task` at its last step. Returns `None` if the run cannot be opened.
     pub fn new(catalogue: Catalogue, task: &Task, run: Recipe) -> Option<Self> {
-        let entry = catalogue.find(&run.protocol).ok()?;
+        let entry = catalogue.entry_of(&run).ok()?;
         let since = task.start.length;
         Some(Self {
             damage: Damage::find(&entry.open(&run).ok()?, task),
@@ -95,7 +95,7 @@ impl Win {
 
     /// Repeats the attack under [`Win::fix`]. Returns `None` if there is no fix, or the run cannot be replayed with the fix.
     pub fn repeat_with_fix(&self, catalogue: Catalogue, task: &Task) -> Option<RepeatedAttack> {
-        let entry = catalogue.find(&self.run.protocol).ok()?;
+        let entry = catalogue.entry_of(&self.run).ok()?;
         let settings = &self.fix.as_ref()?.settings;
         let repeat = |run: &Recipe| by_time(entry, run, settings, Ties::Kept, RUN_STEPS_MAX + TASK_STEPS_MAX);
         let before = repeat(&task.start)?;

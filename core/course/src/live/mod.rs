@@ -21,7 +21,7 @@ const ASSUMED_LATENCY_US: u64 = 15_000;
 /// Returns the run with which a system's live cluster begins.
 pub fn recipe(entry: &Entry) -> Recipe {
     let params = entry.meta.live_params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-    Recipe { params, node_numbers: entry.meta.live_node_numbers.into(), ..Recipe::new(entry.meta.slug) }
+    Recipe { params, node_numbers: entry.meta.live_node_numbers.into(), ..Recipe::of(entry.meta) }
 }
 
 /// Returns the simulated seconds per second at which one can follow a message.

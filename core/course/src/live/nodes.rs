@@ -28,7 +28,7 @@ impl<'a> Group<'a> {
 
     fn contains(&self, node: &NodeFrame) -> bool {
         let name = original_name(self.session, node);
-        self.is_any() || [node.view.role, name, prefix(name)].contains(&self.name)
+        self.is_any() || [&node.view.role, name, prefix(name)].contains(&self.name)
     }
 
     /// Returns the group's running nodes.

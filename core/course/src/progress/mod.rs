@@ -9,8 +9,8 @@ mod restore;
 pub use record::Record;
 
 use crate::hand_in::Answers;
-use crate::lesson::{GoalStatus, Grader, Lesson, Next, Page};
-use playground_engine::internal::revisions;
+use crate::lesson::{GoalStatus, Grade, Grader, Lesson, Next, Problem};
+use crate::stored::page_key;
 use playground_engine::recipe::Recipe;
 use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
@@ -48,6 +48,9 @@ pub struct PageProgress {
     /// A run that passed another version of the task, if none passes this one.
     #[serde(skip)]
     pub outdated: Option<SavedRun>,
+    /// Whether `attempt` was handed in, and gets no mark because its system has been corrected since.
+    #[serde(skip)]
+    pub is_from_older_revision: bool,
 }
 
 /// A run at one of its steps.
@@ -63,7 +66,7 @@ impl Progress {
     /// Returns the progress of a student who has done nothing yet.
     pub fn new(lesson: &Lesson) -> Self {
         let pages = lesson.pages.iter().enumerate().map(|(index, page)| PageProgress {
-            fingerprint: fingerprint(lesson, index),
+            fingerprint: page_key(lesson, index),
             task: if let Next::Task(task) = &page.next { Some(task.id.clone()) } else { None },
             ..PageProgress::default()
         });
@@ -78,7 +81,12 @@ impl Progress {
             let Some((_, link)) = answers.0.iter().find(|(id, _)| *id == task.id) else { continue };
             let run =
                 SavedRun { link: link.clone(), step: Recipe::from_link(link).map_or(0, |run| run.length) };
-            own.passed = Grader::new(catalogue, task).ok().and_then(|mut grader| run.passing(&mut grader));
+            if let Some(grade) =
+                Grader::new(catalogue, task).ok().and_then(|mut grader| run.grade(&mut grader))
+            {
+                own.passed = run.at_goal(&grade);
+                own.is_from_older_revision = grade.problems == [Problem::OlderRevision];
+            }
             own.attempt = Some(run);
         }
         progress
@@ -120,48 +128,21 @@ impl SavedRun {
         Recipe::from_link(&self.link).ok().filter(|run| grader.is_continued_by(run))
     }
 
-    /// Returns the run at the step that reaches the goal, if it passes.
+    /// Grades the run, if it has the settings and the start of a grader's task.
+    fn grade(&self, grader: &mut Grader) -> Option<Grade> {
+        Some(grader.grade(&self.continuing(grader)?))
+    }
+
+    /// Grades the run, and returns it at the step that reaches the goal if it passes.
     fn passing(&self, grader: &mut Grader) -> Option<Self> {
-        let grade = grader.grade(&self.continuing(grader)?);
+        self.at_goal(&self.grade(grader)?)
+    }
+
+    /// Returns the run at the step that reaches the goal, if its `grade` is a pass.
+    fn at_goal(&self, grade: &Grade) -> Option<Self> {
         match grade.goal {
             GoalStatus::Reached(step) if grade.passes() => Some(Self { link: self.link.clone(), step }),
             _ => None,
         }
     }
-}
-
-/// Returns a hash of a page's run and of what it asks. Prose, hints and sample solutions do not count.
-/// A reworded prediction is hashed in its original wording. Its page and the next page are hashed without the added parameters.
-///
-/// It must not change: stored answers find their page by it.
-fn fingerprint(lesson: &Lesson, index: usize) -> String {
-    let page = &lesson.pages[index];
-    let original_link = |page: &Page| {
-        let mut run = page.uncorrected_run.as_ref().unwrap_or(&page.run).clone();
-        for page in &lesson.pages[index.saturating_sub(1)..=index] {
-            if let Next::Predict(prediction) = &page.next {
-                run.params.retain(|(id, _)| !prediction.added_params.contains(id));
-            }
-        }
-        revisions::unstated_link(&run)
-    };
-    let asked = match &page.next {
-        Next::Predict(prediction) => {
-            let outcome = lesson.pages.get(index + 1).map(original_link);
-            let (question, options) = match prediction.original_wording.as_slice() {
-                [] => (&prediction.question, prediction.options.as_slice()),
-                [question] => (question, prediction.options.as_slice()),
-                [question, options @ ..] => (question, options),
-            };
-            serde_json::to_string(&(question, options, prediction.correct, outcome))
-        }
-        Next::Task(task) => {
-            serde_json::to_string(&(&task.goal, &task.aliases, task.faults_max, &task.allowed))
-        }
-        Next::Play | Next::NewRun | Next::End => Ok(String::new()),
-    };
-    // FNV-1a: the standard library's hash may change from one release to the next.
-    let text = original_link(page) + &asked.unwrap_or_default();
-    let mix = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
-    format!("{:016x}", text.bytes().fold(0xcbf2_9ce4_8422_2325, mix))
 }

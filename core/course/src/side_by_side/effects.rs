@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 const MANUAL_SUFFIX: &str = " (forced to go next)";
 
 /// The name of a value and, for a column of a table, that of the column.
-type Label = (&'static str, Option<&'static str>);
+type Label = (String, Option<String>);
 
 /// A node's state as text, by the label of each value.
 type State = BTreeMap<Label, String>;
@@ -44,7 +44,7 @@ impl Presets {
             let states = [state_of(node), state_of(other)];
             for label in differing_labels(&states[0], &states[1]) {
                 presets.insert(
-                    (node.name.clone(), label),
+                    (node.name.clone(), label.clone()),
                     states.each_ref().map(|state| state.get(&label).cloned()),
                 );
             }
@@ -56,7 +56,7 @@ impl Presets {
     fn first_change(&self, node: &str, states: [&State; 2]) -> Option<Label> {
         let changed = differing_labels(states[0], states[1]).into_iter().filter(|label| {
             let values = states.map(|state| state.get(label).cloned());
-            self.0.get(&(node.to_owned(), *label)) != Some(&values)
+            self.0.get(&(node.to_owned(), label.clone())) != Some(&values)
         });
         changed.min()
     }
@@ -144,7 +144,7 @@ impl Observed {
         // The fields decide whether the events differ, because a program's inspector may omit a field.
         let (label, states) = inspected_change(sessions, [first, second])
             .unwrap_or_else(|| (label, [first.state.clone(), second.state.clone()]));
-        let name = label.1.unwrap_or(label.0);
+        let name = label.1.as_ref().unwrap_or(&label.0);
         Some(DifferenceKind::Effect(states.map(|state| match state.get(&label) {
             Some(value) => format!("At {}, “{name}” is then {value}", first.node),
             None => format!("{} then has no “{name}”", first.node),
@@ -189,7 +189,7 @@ fn differing_labels(first: &State, second: &State) -> Vec<Label> {
         _ => label.1.is_none(),
     };
     let only_in_second = second.keys().filter(|label| !first.contains_key(*label));
-    first.keys().chain(only_in_second).copied().filter(differs).collect()
+    first.keys().chain(only_in_second).filter(|label| differs(label)).cloned().collect()
 }
 
 /// Returns a node's state. It leaves out where a value is kept and how many answers are needed: a twin changes those rules from
@@ -200,14 +200,14 @@ fn state_of(node: &NodeFrame) -> State {
         Status::Paused => "paused",
         Status::Crashed => "crashed",
     };
-    let mut values = vec![("status", status.to_owned()), ("role", node.view.role.to_owned())];
+    let mut values = vec![("status", status.to_owned()), ("role", node.view.role.to_string())];
     values.extend(node.behaviour.map(|behaviour| ("Byzantine behaviour", behaviour.to_owned())));
-    values.extend(node.view.headline.iter().map(|fact| (fact.label, node.say(&fact.value))));
+    values.extend(node.view.headline.iter().map(|fact| (&*fact.label, node.say(&fact.value))));
     let mut state = State::new();
     for panel in &node.view.panels {
         match panel {
             Panel::Facts { facts, .. } => {
-                values.extend(facts.iter().map(|fact| (fact.label, node.say(&fact.value))))
+                values.extend(facts.iter().map(|fact| (&*fact.label, node.say(&fact.value))))
             }
             Panel::Log(log) => {
                 values.push((log.title, describe_log(log)));
@@ -217,9 +217,9 @@ fn state_of(node: &NodeFrame) -> State {
                 let column = |index: usize| {
                     listed(rows.iter().filter_map(|row| row.get(index)).map(|cell| node.say(cell)).collect())
                 };
-                values.push((*title, column(0)));
+                values.push((title, column(0)));
                 for (index, name) in columns.iter().enumerate().skip(1) {
-                    state.insert((*title, Some(*name)), column(index));
+                    state.insert((title.to_string(), Some(name.to_string())), column(index));
                 }
             }
             Panel::Quorum(_) | Panel::Series(_) | Panel::Spans(_) | Panel::Graph(_) => {}
@@ -227,7 +227,7 @@ fn state_of(node: &NodeFrame) -> State {
     }
     for (label, value) in values {
         // A headline usually repeats one of the facts.
-        let known = state.entry((label, None)).or_insert_with(|| value.clone());
+        let known = state.entry((label.into(), None)).or_insert_with(|| value.clone());
         if *known != value {
             *known += &format!(", {value}");
         }

@@ -22,7 +22,7 @@ impl Deck {
     /// # Errors
     /// The run cannot be opened.
     pub fn of_tour(entry: &'static Entry) -> Result<Self, OpenError> {
-        let empty = Recipe::new(entry.meta.slug);
+        let empty = Recipe::of(entry.meta);
         let Some(tour) = entry.meta.tour else {
             let Some(scenario) = entry.scenarios.first() else { return Self::of_run(entry, &empty, None) };
             return Self::of_run(entry, &entry.scenario(scenario.id)?.session.recipe(), Some(scenario));

@@ -33,7 +33,7 @@ pub(crate) fn check_real_failure(file: &str, markdown: &str, lesson: &Lesson) {
         markdown.lines().filter_map(|line| line.strip_prefix("name ")).flat_map(|list| list.split(','));
     let names = Vec::from_iter(pairs.filter_map(|pair| pair.split_whitespace().nth(1)));
     for page in &lesson.pages {
-        let session = catalogue().find(&page.run.protocol).unwrap().open(&page.run).unwrap();
+        let session = catalogue().entry_of(&page.run).unwrap().open(&page.run).unwrap();
         for node in session.frame(&Lens::default()).nodes {
             assert!(
                 names.contains(&&*node.name),

@@ -32,7 +32,7 @@ pub(crate) fn small_labels(file: &str, lesson: &Lesson) -> Vec<String> {
         let room =
             Room { needs_topology, needed_figure, shows_more, is_question: slide.precedes_vote, ..room };
         let name = format!("{file} slide {}", index + 1);
-        let mut session = catalogue().find(&slide.run.protocol).unwrap().open(&slide.run).unwrap();
+        let mut session = catalogue().entry_of(&slide.run).unwrap().open(&slide.run).unwrap();
         let Magnified { picture, zoom } = Survey::of(&mut session, slide.plays_from).still(&room);
         if let Ok(folder) = std::env::var("PICTURES") {
             let path = format!("{folder}/{}.svg", name.replace(' ', "_"));

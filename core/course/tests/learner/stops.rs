@@ -44,8 +44,7 @@ fn each_phase_has_a_stop_with_its_sentence() {
         for stop in stops(session) {
             session.seek(stop);
             let frame = session.frame(&Lens::BARE);
-            let phases: Vec<_> =
-                frame.phases.iter().filter_map(|own| Some(own.phases[own.current?])).collect();
+            let phases: Vec<_> = frame.phases.iter().filter_map(|own| own.current_phase()).collect();
             let step = frame.last.unwrap();
             let sentence = sentence(&step).plain();
             let others: String = others(session).iter().flat_map(|name| [" +", name]).collect();
@@ -56,12 +55,12 @@ fn each_phase_has_a_stop_with_its_sentence() {
 }
 
 /// Returns the current phase of each instance at these steps.
-fn phases_at(session: &mut Session, steps: impl Iterator<Item = u64>) -> BTreeSet<&'static str> {
+fn phases_at(session: &mut Session, steps: impl Iterator<Item = u64>) -> BTreeSet<String> {
     let tracks = steps.flat_map(|step| {
         session.seek(step);
         session.frame(&Lens::BARE).phases
     });
-    tracks.filter_map(|track| Some(track.phases[track.current?])).collect()
+    tracks.filter_map(|track| Some(track.current_phase()?.to_owned())).collect()
 }
 
 #[test]
@@ -77,7 +76,7 @@ fn no_scenario_has_a_phase_without_a_stop() {
             let stops = stops(session);
             let shown = phases_at(session, stops.into_iter().chain([start]));
             let all = phases_at(session, start..=end);
-            skipped.extend(all.difference(&shown).map(|phase| (entry.meta.slug, scenario.id, *phase)));
+            skipped.extend(all.difference(&shown).map(|phase| (entry.meta.slug, scenario.id, phase.clone())));
         }
     }
     assert_eq!(skipped, []);
@@ -98,7 +97,7 @@ fn a_live_run_ends_at_the_phase_that_is_shown() {
         assert!(next(session, None));
         let frame = session.frame(&Lens::BARE);
         let track = &frame.phases[0];
-        assert_eq!((track.phases[track.current.unwrap()], session.length()), (phase, frame.step));
+        assert_eq!((track.current_phase().unwrap(), session.length()), (phase, frame.step));
     }
 }
 
@@ -154,6 +153,6 @@ fn a_backup_that_accepted_another_digest_is_not_named_with_the_others() {
 #[test]
 fn a_transaction_is_not_done_while_a_participant_is_in_doubt() {
     let session = &mut find("two-phase-commit").unwrap().scenario("worst-moment").unwrap().session;
-    assert_eq!(phases_at(session, 22..=27), ["decision"].into());
-    assert_eq!(phases_at(session, 28..=28), ["done"].into());
+    assert_eq!(phases_at(session, 22..=27), ["decision".into()].into());
+    assert_eq!(phases_at(session, 28..=28), ["done".into()].into());
 }

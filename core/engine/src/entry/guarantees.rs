@@ -69,7 +69,7 @@ impl Start {
         let others = run.params.iter().filter(|(id, _)| mode.iter().all(|(spec, _)| spec.id != id)).cloned();
         let params = others.chain(mode.iter().map(|(spec, value)| (spec.id.to_owned(), *value))).collect();
         let session = entry
-            .open(&Recipe { params, node_numbers: run.node_numbers.clone(), ..Recipe::new(entry.meta.slug) })
+            .open(&Recipe { params, node_numbers: run.node_numbers.clone(), ..Recipe::of(entry.meta) })
             .ok()?;
         Some(Self {
             mode,

@@ -57,7 +57,7 @@ impl<'a> Header<'a> {
                 continue;
             }
             let is_name_line =
-                words.is_at(0, &["name"]) && this.cast(&Recipe::new(entry.meta.slug))?.is_name_line(&words);
+                words.is_at(0, &["name"]) && this.cast(&Recipe::of(entry.meta))?.is_name_line(&words);
             if !is_name_line {
                 this.next = Some(Ok(words));
                 break;
@@ -90,8 +90,7 @@ impl<'a> Header<'a> {
     }
 
     pub(super) fn recipe(&mut self) -> Result<Recipe, ParseError> {
-        let mut recipe =
-            Recipe { seed: self.seed, ..Recipe::new(self.entry.meta.slug) }.with_params(&self.params);
+        let mut recipe = Recipe { seed: self.seed, ..Recipe::of(self.entry.meta) }.with_params(&self.params);
         if !self.name_lines.is_empty() {
             let mut cast = self.cast(&recipe)?;
             for words in &mut self.name_lines {

@@ -130,7 +130,7 @@ fn logs(frame: &Frame) -> String {
 
 /// Returns a node's role, marked if the node is crashed or paused and the role does not say so.
 pub(super) fn role(node: &NodeFrame) -> String {
-    role_text(node.view.role, node.status)
+    role_text(&node.view.role, node.status)
 }
 
 /// Formats a role, with the status unless the node is up.

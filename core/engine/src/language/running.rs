@@ -142,6 +142,11 @@ impl Player<'_> {
         let seen = until.describe_state(self.session, &self.resolver());
         let seen = if seen.is_empty() { seen } else { format!(". Now: {seen}") };
         let seen = describe::renamed(self.session, &self.aliases.name_owners, &seen);
-        Err(until.place.error(format!("this never comes true: {why}{seen}")))
+        let hint = if until.has_again() {
+            ". “again” waits for the condition to turn from false to true; without that word, it is enough that the condition is true"
+        } else {
+            ""
+        };
+        Err(until.place.error(format!("this never comes true: {why}{seen}{hint}")))
     }
 }

@@ -4,12 +4,13 @@ use crate::base::id::NodeId;
 use crate::run::any_world::AnyWorld;
 use crate::run::session::{Answers, Session};
 use crate::view::{Lens, NodeView, Rank};
+use std::borrow::Cow;
 use std::cell::OnceCell;
 
 /// The views of a world's nodes, each built when it is first read.
 #[derive(Clone, Default)]
 pub(super) struct Views {
-    roles: Vec<OnceCell<(&'static str, Rank)>>,
+    roles: Vec<OnceCell<(Cow<'static, str>, Rank)>>,
     /// With panels, but without log entries. Each has the fingerprint of the node that it shows.
     details: Vec<OnceCell<(u64, NodeView)>>,
     answers: OnceCell<Answers>,
@@ -25,11 +26,12 @@ impl Views {
         }
     }
 
-    pub(super) fn role(&self, world: &dyn AnyWorld, node: NodeId) -> (&'static str, Rank) {
-        *self.roles[node.index()].get_or_init(|| {
+    pub(super) fn role(&self, world: &dyn AnyWorld, node: NodeId) -> (&str, Rank) {
+        let (role, rank) = self.roles[node.index()].get_or_init(|| {
             let view = world.node_view(node, &Lens::BARE);
             (view.role, view.rank)
-        })
+        });
+        (role, *rank)
     }
 
     pub(super) fn details(&self, world: &dyn AnyWorld, node: NodeId) -> &NodeView {

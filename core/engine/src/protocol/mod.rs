@@ -103,14 +103,6 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     /// Creates the protocol from its parameters, which are already validated.
     fn open(params: &Params) -> Self;
 
-    /// Receives the run's seed, once, before any node starts. Use it for values that differ between runs but are fixed
-    /// within one, such as signing keys. Random choices during a run go through `ctx`.
-    #[must_use]
-    fn seeded(self, seed: u64) -> Self {
-        let _ = seed;
-        self
-    }
-
     /// Returns the roles and the number of nodes in each.
     fn cast(&self) -> Cast;
 
@@ -130,26 +122,37 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     /// Handles the invocation of one of [`Meta::operations`]. Complete it, now or later, with [`Ctx::returned`].
     fn on_operation(&self, ctx: &mut Ctx<'_, Self>, state: &mut Self::State, operation: &Operation);
 
+    /// Returns the displayed state of a node: its summary and its panels. It may read every node, for example to show that
+    /// an entry conflicts with another log. Expensive panels, or those of a large cluster, can be omitted unless
+    /// [`Lens::panels`] is set.
+    fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView;
+
+    /// Returns the display name of a timer: `election timeout`.
+    fn timer_label(&self, timer: Self::Timer) -> &'static str;
+
+    // The methods from here on are optional.
+
     /// Records in the ghost what properties need to know about `actor`, which just acted. Called after every step, so keep
     /// it cheap.
     fn observe(&self, ghost: &mut Self::Ghost, nodes: &Nodes<Self>, actor: NodeId) {
         let _ = (ghost, nodes, actor);
     }
 
-    /// Returns the displayed state of a node: its summary and its panels. It may read every node, for example to show that
-    /// an entry conflicts with another log. Expensive panels, or those of a large cluster, can be omitted unless
-    /// [`Lens::panels`] is set.
-    fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView;
+    /// Receives the run's seed, once, before any node starts. Use it for values that differ between runs but are fixed
+    /// within one, such as signing keys. Random choices during a run go through `ctx`.
+    #[must_use]
+    fn seeded(self, seed: u64) -> Self {
+        let _ = seed;
+        self
+    }
 
-    /// Maps an operation recorded under other parameters to its equivalent under these, as an index and arguments. Returns
-    /// `None` if there is no equivalent. This preserves the meaning of user commands when a run is replayed with different
-    /// parameters.
+    /// Adapts a user's operation when its run is played again with other parameters. By default, the operation stays as it is.
+    ///
+    /// `operation` is an index into [`Meta::operations`]. Returns the index and the arguments that mean the same under this
+    /// protocol's parameters, or `None` if no operation does.
     fn translate(&self, operation: u8, args: &[u64]) -> Option<(u8, Vec<u64>)> {
         Some((operation, args.to_vec()))
     }
-
-    /// Returns the display name of a timer: `election timeout`.
-    fn timer_label(&self, timer: Self::Timer) -> &'static str;
 
     /// Puts into `told` the messages that a Byzantine node sends instead of `msg`.
     ///

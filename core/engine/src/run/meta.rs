@@ -2,6 +2,7 @@
 
 use super::advice::Advice;
 use super::measure::Measure;
+use super::program_source::ProgramSource;
 use super::slider::Slider;
 use super::tour::Tour;
 use crate::base::suggest::identifier_words;
@@ -22,6 +23,8 @@ pub struct Meta {
     pub title: &'static str,
     /// Whether the protocol is written in Rust or is a program.
     pub origin: Origin,
+    /// The source of a user's program; `None` for a built-in system.
+    pub source: Option<&'static ProgramSource>,
     /// Its section in the catalogue: `Consensus`.
     pub group: &'static str,
     /// The question that the protocol answers, in a newcomer's words: `Who leads?`
@@ -100,6 +103,7 @@ impl Meta {
             slug,
             title,
             origin: Origin::Rust,
+            source: None,
             group: "",
             question: "",
             without: "",

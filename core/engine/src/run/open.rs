@@ -1,5 +1,7 @@
 //! The result of opening a run.
 
+use super::meta::Origin;
+use super::recipe::Recipe;
 use super::session::Session;
 use std::fmt;
 
@@ -9,6 +11,33 @@ pub struct Opened {
     pub session: Session,
     /// The step to show first.
     pub opens_at: u64,
+}
+
+impl Opened {
+    /// Moves a built-in scenario that opens before anything has happened to a step that has something to look at.
+    ///
+    /// That is the first step with a message in flight, once the scenario has given its first commands. The step lies in the first
+    /// quarter of the run, so later commands are not waited for.
+    /// Only pictures skip these steps: searches, lessons and measures begin where the scenario does.
+    #[must_use]
+    pub fn without_empty_start(self) -> Self {
+        let Self { mut session, opens_at } = self;
+        if opens_at > 0 || session.meta().origin == Origin::UserProgram {
+            return Self { session, opens_at };
+        }
+        let Recipe { commands, length, .. } = session.recipe();
+        let latest = length / 4;
+        // A command is stored with the step that it follows.
+        let first_commands = commands.chunk_by(|(earlier, _), (later, _)| earlier + 1 == *later).next();
+        let last_command = first_commands.and_then(<[_]>::last).map(|(step, _)| step + 1);
+        let start = last_command.filter(|step| *step <= latest).unwrap_or(0);
+        let first_message = (start..=latest).find(|step| {
+            session.seek(*step);
+            !session.messages_in_flight().is_empty()
+        });
+        let opens_at = session.seek(first_message.unwrap_or(start.max(1)).min(length));
+        Self { session, opens_at }
+    }
 }
 
 /// Why a recipe cannot be opened.

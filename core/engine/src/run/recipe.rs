@@ -1,8 +1,11 @@
 //! Recipes, which describe a run in a few bytes. `stored/link.rs` encodes a recipe as a link.
 
+use super::meta::Meta;
+use super::program_source::ProgramSource;
 use crate::base::action::Command;
 use crate::spec::param::{Params, node_numbers};
 use serde::{Deserialize, Serialize};
+use std::hash::{Hash, Hasher};
 
 /// The revision of today's systems. It grows with each correction that changes the events of a run.
 pub const REVISION: u32 = 2;
@@ -18,10 +21,14 @@ pub const LIST_MAX: usize = 1_024;
 pub const LENGTH_MAX: u64 = 5_000_000;
 
 /// Everything that determines a run: its protocol, parameters, seed and user commands.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+///
+/// Equality ignores [`Recipe::source`]: the slug already identifies the program, also where a link had no room for the source.
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Recipe {
     /// Slug of the protocol.
     pub protocol: String,
+    /// The source of a user's program. `None` for a built-in system, and for a link that had no room for the source.
+    pub source: Option<ProgramSource>,
     /// The revision that the run was made with. It is below [`REVISION`] only if the run has an old rule because its link is old.
     pub revision: u32,
     /// Parameters that override the defaults, by id.
@@ -43,6 +50,7 @@ impl Recipe {
     pub fn new(protocol: &str) -> Self {
         Self {
             protocol: protocol.into(),
+            source: None,
             revision: REVISION,
             params: vec![],
             node_numbers: vec![],
@@ -53,12 +61,24 @@ impl Recipe {
         }
     }
 
+    /// Like [`Recipe::new`], for any system: the recipe of a user's program gets its source.
+    pub fn of(meta: &Meta) -> Self {
+        Self { source: meta.source.cloned(), ..Self::new(meta.slug) }
+    }
+
     /// Returns the recipe of this run's step 0: its settings, without its commands.
     #[must_use]
     pub fn start(&self) -> Self {
-        let (protocol, params, names) = (self.protocol.clone(), self.params.clone(), self.names.clone());
-        let node_numbers = self.node_numbers.clone();
-        Self { protocol, params, node_numbers, names, commands: vec![], length: 0, ..*self }
+        Self {
+            protocol: self.protocol.clone(),
+            source: self.source.clone(),
+            params: self.params.clone(),
+            node_numbers: self.node_numbers.clone(),
+            names: self.names.clone(),
+            commands: vec![],
+            length: 0,
+            ..*self
+        }
     }
 
     /// Returns this recipe with the changed parameters and the node numbers of `params` in place of its own.
@@ -85,5 +105,26 @@ impl Recipe {
         if id == node_numbers::SIZE {
             self.node_numbers.clear();
         }
+    }
+
+    /// Returns the fields that tell two runs apart.
+    fn identity(&self) -> impl Eq + Hash {
+        let Self { protocol, source: _, revision, params, node_numbers, names, seed, commands, length } =
+            self;
+        (protocol, revision, params, node_numbers, names, seed, commands, length)
+    }
+}
+
+impl PartialEq for Recipe {
+    fn eq(&self, other: &Self) -> bool {
+        self.identity() == other.identity()
+    }
+}
+
+impl Eq for Recipe {}
+
+impl Hash for Recipe {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.identity().hash(state);
     }
 }

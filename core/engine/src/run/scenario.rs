@@ -3,6 +3,7 @@
 //! Playing a scenario produces a recipe. A scenario can do only what a user can, so no frame is staged.
 //! [`Director`](crate::scenario::Director) plays the few runs that need loops.
 
+use super::meta::Meta;
 use super::recipe::Recipe;
 
 /// A named run.
@@ -42,10 +43,10 @@ pub enum Group {
 }
 
 impl Scenario {
-    /// Returns the initial recipe for the protocol `slug`: the scenario's parameters and seed, without commands.
-    pub fn begins(&self, slug: &str) -> Recipe {
+    /// Returns the initial recipe for its protocol: the scenario's parameters and seed, without commands.
+    pub fn begins(&self, meta: &Meta) -> Recipe {
         let params = self.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-        Recipe { params, node_numbers: self.node_numbers.into(), seed: self.seed, ..Recipe::new(slug) }
+        Recipe { params, node_numbers: self.node_numbers.into(), seed: self.seed, ..Recipe::of(meta) }
     }
 }
 

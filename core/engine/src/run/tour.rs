@@ -196,11 +196,12 @@ impl TourContext<'_> {
 
     /// Returns the rows of the node's table with this heading; empty if there is no such table.
     pub fn rows(&self, id: NodeId, heading: &str) -> &[Vec<Phrase>] {
-        let rows = |panel| match panel {
-            &Panel::Table { title, ref rows, .. } if title == heading => Some(&rows[..]),
+        let mut panels = self.node(id).into_iter().flat_map(|node| &node.view.panels);
+        let rows = panels.find_map(|panel| match panel {
+            Panel::Table { title, rows, .. } if title == heading => Some(&rows[..]),
             _ => None,
-        };
-        self.node(id).and_then(|node| node.view.panels.iter().find_map(rows)).unwrap_or_default()
+        });
+        rows.unwrap_or_default()
     }
 }
 

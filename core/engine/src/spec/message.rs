@@ -209,7 +209,7 @@ macro_rules! messages {
                 match self { $(Self::$kind $({ $($field),* })? $(($payload))? => {
                     $(return $crate::protocol::Payload::fields($payload);)?
                     vec![$($($crate::view::Fact {
-                        label: $crate::messages!(@label $field $($label)?),
+                        label: $crate::messages!(@label $field $($label)?).into(),
                         value: $crate::value::Say::phrase($field),
                     }),*)?]
                 })* }

@@ -98,14 +98,14 @@ impl Recipe {
         format!("v1.{}", Base64UrlUnpadded::encode_string(&plain))
     }
 
-    /// Returns whether this is the run of a program whose source is unknown, or too long for its link.
+    /// Returns whether this is the run of a program whose source is missing, or too long for its link.
     #[doc(hidden)]
     pub fn link_lacks_source(&self) -> bool {
         self.protocol.starts_with(PROGRAM_PREFIX) && self.source_for_link().is_none()
     }
 
-    fn source_for_link(&self) -> Option<&'static [u8]> {
-        let source = ProgramSource::find(&self.protocol)?.deflated();
+    fn source_for_link(&self) -> Option<&[u8]> {
+        let source = self.source.as_ref().filter(|source| source.slug() == self.protocol)?.deflated();
         (self.to_bytes().len() + source.len() <= PAYLOAD_BYTES_MAX).then_some(source)
     }
 
@@ -140,16 +140,18 @@ impl Recipe {
         postcard::to_vec(&Payload::of(self)).unwrap_or_default()
     }
 
-    /// Decodes a link's payload. A program's source in it becomes known, and is not run.
+    /// Decodes a link's payload. A program's source in it is not run.
     ///
     /// # Errors
     /// The bytes are not exactly one recipe, or it fails [`Recipe::check`].
     pub(crate) fn from_bytes(bytes: &[u8]) -> Result<Self, LinkError> {
         let (payload, rest) = postcard::take_from_bytes::<Payload>(bytes).map_err(|_| LinkError::CutShort)?;
-        if !rest.is_empty() && ProgramSource::add_deflated(&payload.protocol, rest).is_none() {
-            return Err(LinkError::Trailing { bytes: rest.len() });
+        if rest.is_empty() {
+            return payload.into_recipe();
         }
-        payload.into_recipe()
+        let source = ProgramSource::inflate(rest).filter(|source| source.slug() == payload.protocol);
+        let source = source.ok_or(LinkError::Trailing { bytes: rest.len() })?;
+        Ok(Self { source: Some(source), ..payload.into_recipe()? })
     }
 
     /// Checks the recipe's size limits, its names and the order of its commands.

@@ -7,6 +7,7 @@ use crate::run::meta::{Meta, Origin};
 use crate::run::program_source::PROGRAM_PREFIX;
 use crate::run::recipe::{REVISION, Recipe};
 use crate::run::scenario::Scenario;
+use crate::spec::param::Params;
 
 /// The revision of homework and of stored progress that state none. Links that state none are of revision 0.
 pub const UNSTATED: u32 = 1;
@@ -95,7 +96,7 @@ pub fn old_defaults(meta: &Meta, revision: u32) -> Vec<(String, u64)> {
 
 /// Returns the start that a scenario had in `revision`.
 pub(crate) fn scenario_start(meta: &Meta, scenario: &Scenario, revision: u32) -> Recipe {
-    let mut start = scenario.begins(meta.slug);
+    let mut start = scenario.begins(meta);
     start.params.splice(..0, old_defaults(meta, revision));
     let is_wanted = |own: &&EarlierStart| own.scenario == (meta.slug, scenario.id) && own.revision > revision;
     if let Some(earlier) = EARLIER_STARTS.iter().find(is_wanted) {
@@ -112,6 +113,13 @@ pub(crate) fn with_old_defaults(meta: &Meta, recipe: &Recipe) -> Option<Recipe> 
         let params = [old_defaults(meta, recipe.revision), recipe.params.clone()].concat();
         Recipe { params, ..recipe.clone() }
     })
+}
+
+/// Returns `revision` if a run with these parameters still has one of that revision's rules, and otherwise the current revision.
+pub(crate) fn of_opened_run(meta: &Meta, revision: u32, params: &Params) -> u32 {
+    let has_old_rule =
+        declared_changes(meta, revision).any(|change| params.is_on(change.flag) == change.was_on);
+    if has_old_rule { revision } else { REVISION }
 }
 
 /// Returns `recipe` with today's rules in place of those that it has only because of its revision.

@@ -202,7 +202,7 @@ impl NodeCard {
             value: value.map_or_else(String::new, |value| value.trim().to_owned()),
             counters: open.map_or_else(Vec::new, |quorum| Counter::of("replies", quorum)),
             is_byzantine: node.behaviour.is_some(),
-            ..Self::new(view.role)
+            ..Self::new(&*view.role)
         }
     }
 }

@@ -3,6 +3,7 @@
 use super::{MarkKind, MessageLook, Status, StepKind, StrokeEnd};
 use crate::base::id::{MessageId, NodeId};
 use crate::base::time::Time;
+use std::borrow::Cow;
 
 /// Consecutive steps of a run, with their messages, phases and downtimes.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -73,7 +74,7 @@ pub struct PhaseInterval {
     /// The name of the instance: `term 3`.
     pub instance: String,
     /// The name of the phase.
-    pub phase: &'static str,
+    pub phase: Cow<'static, str>,
     /// The first step in the phase.
     pub from: u64,
     /// The step that ended it; `None` if it outlasts the excerpt.

@@ -5,6 +5,7 @@ use crate::base::id::NodeId;
 use crate::base::member::{Member, MemberKind};
 use crate::base::time::Time;
 use crate::base::value::{Phrase, Say};
+use std::borrow::Cow;
 use std::sync::Arc;
 
 /// Everything that a front end draws at one step.
@@ -180,7 +181,7 @@ pub struct TimerFrame {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NodeView {
     /// The paper's word for its role: `leader`, `follower`, `candidate`, `client`.
-    pub role: &'static str,
+    pub role: Cow<'static, str>,
     /// Whether the node is a leader, is trying to become one, or neither.
     pub rank: Rank,
     /// The node's most important value: `term 3`. `None` for clients.
@@ -206,7 +207,14 @@ pub struct Belief {
 impl NodeView {
     /// Creates a view that has only a role.
     pub fn new(role: &'static str) -> Self {
-        Self { role, rank: Rank::Plain, headline: None, quorum: None, belief: None, panels: vec![] }
+        Self {
+            role: role.into(),
+            rank: Rank::Plain,
+            headline: None,
+            quorum: None,
+            belief: None,
+            panels: vec![],
+        }
     }
 
     /// Returns this view with its leadership status set to `rank`.

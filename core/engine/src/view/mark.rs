@@ -29,7 +29,7 @@ impl Mark {
     }
 }
 
-/// How a mark is drawn and named. Of two labels, the lesser is the more notable.
+/// How a mark is drawn and named. Labels sort from the most notable to the least.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct MarkLabel {
     /// The kind whose shape is drawn.

@@ -3,6 +3,7 @@
 use super::{GraphView, SeriesView, SpansView};
 use crate::base::id::{NodeId, OperationId};
 use crate::base::value::{Phrase, Say};
+use std::borrow::Cow;
 
 /// Whether state survives a crash.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -17,15 +18,15 @@ pub enum Kept {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Fact {
     /// The name of the value: `votedFor`.
-    pub label: &'static str,
+    pub label: Cow<'static, str>,
     /// The value that is displayed beside the label.
     pub value: Phrase,
 }
 
 impl Fact {
     /// Creates a fact. The value can be a tuple of values and text: `Fact::new("entry", (index, " of ", last))`.
-    pub fn new(label: &'static str, value: impl Say) -> Self {
-        Self { label, value: value.phrase() }
+    pub fn new(label: impl Into<Cow<'static, str>>, value: impl Say) -> Self {
+        Self { label: label.into(), value: value.phrase() }
     }
 }
 
@@ -67,7 +68,7 @@ pub enum Panel {
     /// Labelled values.
     Facts {
         /// Heading.
-        title: &'static str,
+        title: Cow<'static, str>,
         /// Durable or volatile.
         kept: Kept,
         /// The values.
@@ -80,11 +81,11 @@ pub enum Panel {
     /// Rows of values, one for each peer, key or instance.
     Table {
         /// Heading.
-        title: &'static str,
+        title: Cow<'static, str>,
         /// Durable or volatile.
         kept: Kept,
         /// Column headings.
-        columns: Vec<&'static str>,
+        columns: Vec<Cow<'static, str>>,
         /// Cells, as many in each row as there are columns.
         rows: Vec<Vec<Phrase>>,
         /// The link target of each row. Empty if the rows are not links.
@@ -115,7 +116,7 @@ pub enum Lead {
 impl Panel {
     /// Creates a panel of labelled values.
     pub fn facts(title: &'static str, kept: Kept, facts: impl IntoIterator<Item = Fact>) -> Self {
-        Self::Facts { title, kept, facts: facts.into_iter().collect() }
+        Self::Facts { title: title.into(), kept, facts: facts.into_iter().collect() }
     }
 
     /// Creates a table from column headings and rows such as `[("x", 3), ("y", 4)]`.
@@ -126,7 +127,13 @@ impl Panel {
         rows: impl IntoIterator<Item: Row<COLUMNS>>,
     ) -> Self {
         let rows = rows.into_iter().map(|row| row.cells().into()).collect();
-        Self::Table { title, kept, columns: columns.into(), rows, leads: Vec::new() }
+        Self::Table {
+            title: title.into(),
+            kept,
+            columns: columns.map(Cow::from).into(),
+            rows,
+            leads: Vec::new(),
+        }
     }
 
     /// Sets the link targets of a table's rows. Has no effect on other panels.

@@ -15,9 +15,21 @@ pub struct PhaseTrack {
     /// The name of the instance: `term 3`.
     pub title: String,
     /// The paper's names, in order.
-    pub phases: &'static [&'static str],
+    pub phases: Vec<Cow<'static, str>>,
     /// Index of the current phase; `None` before the first.
     pub current: Option<usize>,
+}
+
+impl PhaseTrack {
+    /// Creates the track of the instance `title`, which is in the phase with the index `current`.
+    pub fn new(title: String, phases: &[&'static str], current: Option<usize>) -> Self {
+        Self { title, phases: phases.iter().copied().map(Cow::from).collect(), current }
+    }
+
+    /// Returns the name of the current phase.
+    pub fn current_phase(&self) -> Option<&str> {
+        Some(self.phases.get(self.current?)?)
+    }
 }
 
 /// One step as an event list shows it.

@@ -4,9 +4,11 @@ use super::World;
 use crate::kernel::trace::Trigger;
 use crate::language::named;
 use crate::protocol::{Protocol, RunTimeDefinition};
+use crate::run::any_world::AnyWorld;
 use crate::run::open::OpenError;
 use crate::run::recipe::Recipe;
 use crate::run::session::{Keeper, Session};
+use crate::stored::revisions;
 
 impl Session {
     /// Opens a recipe of a protocol and runs it to its length.
@@ -33,7 +35,8 @@ impl Session {
     ) -> Result<Self, OpenError> {
         let (protocol, params) = P::open_for_recipe(recipe, definition)?;
         let world = World::new(protocol, recipe.seed);
-        named(Self::new(recipe, params, Box::new(world)), recipe)
+        let revision = revisions::of_opened_run(AnyWorld::meta(&world), recipe.revision, &params);
+        named(Self::new(recipe, revision, params, Box::new(world)), recipe)
     }
 
     /// Returns the world at the current step, or `None` if its protocol is not `P`.

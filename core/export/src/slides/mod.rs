@@ -55,7 +55,7 @@ impl Task for ExportSlides {
         }
         // The page's worker downloads programs only if a task looks for them while it starts.
         for slide in &deck.slides {
-            catalogue.find(&slide.run.protocol).map_err(Error::new)?;
+            catalogue.entry_of(&slide.run).map_err(Error::new)?;
         }
         let pdf = Some(Pdf::new(&deck.title));
         let report = Err(Error::new("the export is not finished"));
@@ -94,7 +94,7 @@ fn paint(catalogue: Catalogue, deck: &Deck, slide: &Slide, glyphs: &mut Glyphs) 
     let Some(SlidePicture { needs_topology, needed_figure, shows_more }) = slide.picture else {
         return Ok(Page::new(&text::lay_out(deck, slide, &[])?.words, Palette::Color, glyphs));
     };
-    let entry = catalogue.find(&slide.run.protocol).map_err(Error::new)?;
+    let entry = catalogue.entry_of(&slide.run).map_err(Error::new)?;
     let mut session = entry.open(&slide.run).map_err(Error::new)?;
     session.seek(slide.run.length);
     let layout = text::lay_out(deck, slide, &warnings(&mut session, shows_more))?;

@@ -29,7 +29,7 @@ fn edited(source: &str) -> &'static Program {
 }
 
 fn test(source: &str) -> Verdict {
-    let start = Recipe::new(edited(source).entry.meta.slug);
+    let start = Recipe::of(edited(source).entry.meta);
     let mut check = Check::start(
         playground_quickjs::catalogue(&[]),
         Request { start, runs: Some(RUNS_MIN), faults: None },
@@ -58,7 +58,7 @@ fn raft_run_with_ten_entries(bencher: Bencher) {
     const STEPS: u64 = 10_000;
     let text = format!("until there is a leader\n{}", "leader writes 0 1\nrun 100 ms\n".repeat(10));
     bencher.counter(STEPS).with_inputs(|| edited(RAFT).entry).bench_local_values(|entry| {
-        let mut session = entry.open(&Recipe::new(entry.meta.slug)).unwrap();
+        let mut session = entry.open(&Recipe::of(entry.meta)).unwrap();
         playground_core::script::play_on(&mut session, &text).unwrap();
         (session.present()..STEPS).for_each(|_| assert!(session.step()));
     });
@@ -67,7 +67,7 @@ fn raft_run_with_ten_entries(bencher: Bencher) {
 #[divan::bench(sample_count = 10)]
 fn load_raft_and_play_500_steps() {
     let entry = edited(RAFT).entry;
-    assert_eq!(entry.open(&Recipe { length: 500, ..Recipe::new(entry.meta.slug) }).unwrap().present(), 500);
+    assert_eq!(entry.open(&Recipe { length: 500, ..Recipe::of(entry.meta) }).unwrap().present(), 500);
 }
 
 #[divan::bench(sample_count = 10)]

@@ -23,7 +23,7 @@ fn main() {
         twins.filter(|(entry, twin)| entry.meta.slug.contains(&filter) || twin.id.contains(&filter))
     {
         let params = twin.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-        let start = Recipe { params, ..Recipe::new(entry.meta.slug) };
+        let start = Recipe { params, ..Recipe::of(entry.meta) };
         if entry.open(&start).expect("a valid twin").findings().property(twin.breaks).is_none() {
             // The twin breaks only progress, so there is no violation to find.
             continue;

@@ -67,7 +67,7 @@ pub(super) fn topology(
     all.annotations.rows = rows(&own.field("rows"), &names, &all.annotations.unused)?;
     all.annotations.unsimulated = unsimulated(&own.field("unsimulated"), &names)?;
     all.annotations.subject = read_subject(protocol, &own.field("subject"))?;
-    all.annotations.phases = phases::read(protocol, &own.field("phases"))?;
+    all.annotations.phases = phases::read(&own.field("phases"))?;
     all.annotations.links = own.field("links").list(LINKS_MAX, |link| match nodes(link, &names)?[..] {
         [from, to] => Ok((from, to)),
         _ => Err(link.needs("two nodes")),

@@ -18,9 +18,8 @@ pub(crate) fn phase_tracks(protocol: &Interpreted, nodes: &Nodes<Interpreted>) -
     if protocol.program.definition.show.phases.is_none() {
         return vec![];
     }
-    read_tracks(protocol, nodes).unwrap_or_else(|title| {
-        vec![PhaseTrack { title, phases: &["error in show.phases"], current: Some(0) }]
-    })
+    read_tracks(protocol, nodes)
+        .unwrap_or_else(|title| vec![PhaseTrack::new(title, &["error in show.phases"], Some(0))])
 }
 
 fn read_tracks(protocol: &Interpreted, nodes: &Nodes<Interpreted>) -> Result<Vec<PhaseTrack>, String> {
@@ -29,7 +28,7 @@ fn read_tracks(protocol: &Interpreted, nodes: &Nodes<Interpreted>) -> Result<Vec
         .map_err(|error| error.within("show.phases", None).to_string())?;
     let mut tracks: Vec<PhaseTrack> = vec![];
     for item in Reader::new(&json, "show.phases").items(TRACKS_MAX)? {
-        let Some(track) = read(protocol, &item)? else { continue };
+        let Some(track) = read(&item)? else { continue };
         let is_new = tracks.iter().all(|other| other.title != track.title);
         item.require(is_new && !track.title.is_empty(), "a title of its own")?;
         tracks.push(track);
@@ -38,7 +37,7 @@ fn read_tracks(protocol: &Interpreted, nodes: &Nodes<Interpreted>) -> Result<Vec
 }
 
 /// Parses the optional `phases` object of `show.topology`: `{ title, names, current }`.
-pub(super) fn read(protocol: &Interpreted, own: &Reader<'_>) -> Result<Option<PhaseTrack>, String> {
+pub(super) fn read(own: &Reader<'_>) -> Result<Option<PhaseTrack>, String> {
     if !own.is_given() {
         return Ok(None);
     }
@@ -54,6 +53,6 @@ pub(super) fn read(protocol: &Interpreted, own: &Reader<'_>) -> Result<Option<Ph
     Ok(Some(PhaseTrack {
         title: own.field("title").text()?,
         current: current.is_given().then(|| current.choice(&names)).transpose()?,
-        phases: protocol.program.interner.list(&list.list(PHASES_MAX, |name| name.text().map(shortened))?),
+        phases: list.list(PHASES_MAX, |name| Ok(shortened(name.text()?).into()))?,
     }))
 }

@@ -57,7 +57,7 @@ pub(super) struct Failure {
 
 impl Played {
     pub(super) fn new(catalogue: Catalogue, recipe: &Recipe, until: u64) -> Result<Self, String> {
-        let program = catalogue.program(&recipe.protocol).ok_or("only a program can be traced")?;
+        let program = catalogue.program_of(recipe).ok_or("only a program can be traced")?;
         let mut session = program.entry.open(recipe).map_err(|error| error.to_string())?;
         let until = session.seek(until);
         let since = until.saturating_sub(STEPS_MAX);
@@ -293,7 +293,9 @@ impl Played {
             let is_lost = record.call.is_none() && !before.is_empty() && !is_durable;
             let line = match &record.call {
                 Some((_, lines)) => known(lines.writes.get(names[field])),
-                None if is_lost => ["durable", "state"].iter().find_map(|key| line_of_key(&source.text, key)),
+                None if is_lost => {
+                    ["durable", "state"].iter().find_map(|key| line_of_key(source.text(), key))
+                }
                 None => None,
             };
             Change { field, value: self.display(data::parse(json), json), line, is_lost }

@@ -30,7 +30,7 @@ pub fn describe_node(meta: &Meta, node: &NodeFrame, annotations: &Annotations) -
         _ if node.status == Status::Crashed => "crashed",
         // A program without `roles` names a node's role only on the card.
         Some(card) if meta.lacks_roles() && !card.role.is_empty() => card.role.as_str(),
-        _ => node.view.role,
+        _ => &node.view.role,
     };
     let mut parts = vec![node.name.clone(), role.to_string()];
     if let Some(card) = card {

@@ -100,7 +100,7 @@ pub fn entries(view: &View<'_>) -> Vec<Entry> {
     entries.extend(redundancy_note(meta, frame).map(|note| Entry::new(symbols::message(Color::Edge), &note)));
     for (node, _) in frame.nodes.iter().zip(&drawing.geometry.spots).filter(|(_, spot)| spot.size.rows == 0) {
         let card = node.card();
-        let label = if card.tone.is_some() { &card.value } else { node.view.role };
+        let label = if card.tone.is_some() { card.value.as_str() } else { &node.view.role };
         if let Some(fill) =
             Fill::of_card(meta, node, card).filter(|_| entries.iter().all(|entry| entry.label != label))
         {

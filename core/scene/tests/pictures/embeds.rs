@@ -98,7 +98,9 @@ fn each_scenario_has_a_current_poster_and_is_whole_in_a_frame_of_any_width() {
     for entry in systems() {
         let (slug, system) = (entry.meta.slug, entry.meta.title);
         for (index, scenario) in entry.scenarios.iter().enumerate() {
-            let session = &mut entry.scenario(scenario.id).unwrap().session;
+            let session = &mut entry.scenario(scenario.id).unwrap().without_empty_start().session;
+            let has_begun = session.present() > 0 || !session.messages_in_flight().is_empty();
+            assert!(has_begun, "{slug}/{} opens before anything has happened", scenario.id);
             let title = format!("{system} · {}", scenario.title);
             let story = compact::story(scenario.caption);
             check_poster(format!("{slug}.{}.svg", scenario.id), poster(session, &title, &story));

@@ -129,8 +129,13 @@ impl Opening {
         markup
     }
 
+    /// Draws the picture of an embed. It has no labels on arrows, because their places depend on the frame's exact size.
     fn in_frame(&self) -> String {
-        let picture = compact::still(&self.figures, &[], &self.canvas(FRAME.0, FRAME.1));
+        let mut frame = self.frame.clone();
+        frame.flights.iter_mut().for_each(|flight| flight.label = Some(String::new()));
+        (frame.annotations.step_message, frame.annotations.step_cause) = (None, None);
+        let canvas = Canvas { frame: &frame, ..self.canvas(FRAME.0, FRAME.1) };
+        let picture = compact::still(&self.figures, &[], &canvas);
         let zoom = (100.0 * FRAME.1 / picture.height).floor().min(100.0) / 100.0;
         placed(picture, zoom, 0.0, 0.0)
     }
@@ -195,7 +200,8 @@ fn captioned(
 /// of the class `first-system` stand in for them if the address names another run.
 fn system_screen(entry: &Entry) -> String {
     let scenario = &entry.scenarios[0];
-    let pictures = Opening::new(entry.scenario(scenario.id).unwrap().session).pictures(DESKTOP, SIDE_WIDTH);
+    let pictures = Opening::new(entry.scenario(scenario.id).unwrap().without_empty_start().session)
+        .pictures(DESKTOP, SIDE_WIDTH);
     let [system, summary, title, caption] =
         [entry.meta.title, entry.meta.summary, scenario.title, scenario.caption].map(svg::escape);
     format!(
@@ -208,9 +214,8 @@ fn system_screen(entry: &Entry) -> String {
 fn tour_screen(entry: &Entry) -> String {
     let tour = entry.meta.tour.unwrap();
     let params = tour.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-    let mut opening = Opening::new(
-        entry.open(&Recipe { params, seed: tour.seed, ..Recipe::new(entry.meta.slug) }).unwrap(),
-    );
+    let mut opening =
+        Opening::new(entry.open(&Recipe { params, seed: tour.seed, ..Recipe::of(entry.meta) }).unwrap());
     let mut progress = TourProgress::new(tour);
     assert_eq!(progress.advance(&opening.session, &opening.frame), Some(vec![]), "the tour begins at once");
     progress.simplify(&mut opening.figures, &mut opening.frame);

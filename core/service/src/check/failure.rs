@@ -23,7 +23,7 @@ pub struct Failure {
 impl Failure {
     /// Returns the failing run as a script in the run language.
     pub fn text(&self, catalogue: Catalogue) -> String {
-        let entry = catalogue.find(&self.recipe.protocol).expect("the test has loaded this program");
+        let entry = catalogue.entry_of(&self.recipe).expect("the test has loaded this program");
         script::write(entry, &self.recipe, self.recipe.length).expect("the test has played this run")
     }
 }

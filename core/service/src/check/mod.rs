@@ -176,7 +176,7 @@ impl Check {
     }
 
     fn new(catalogue: Catalogue, mut request: Request, stage: Option<&Stage>) -> Result<Self, String> {
-        let program = catalogue.program(&request.start.protocol).ok_or("only a program can be tested")?;
+        let program = catalogue.program_of(&request.start).ok_or("only a program can be tested")?;
         let params = &mut request.start.params;
         params.extend(program.test_param().filter(|(id, _)| params.iter().all(|(own, _)| own != id)));
         program.entry.begin(&request.start).map_err(|error| error.to_string())?;

@@ -42,7 +42,7 @@ impl Task for FirstDifference {
 
     fn start(catalogue: Catalogue, Request { runs }: Request) -> Result<Self, String> {
         let [first, second] = runs.map(|run| {
-            let session = catalogue.find(&run.protocol).and_then(|entry| entry.begin(&run));
+            let session = catalogue.entry_of(&run).and_then(|entry| entry.begin(&run));
             session.map_err(|error| error.to_string())
         });
         let mut sessions = [first?, second?];

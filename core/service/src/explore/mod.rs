@@ -115,7 +115,7 @@ impl Task for Explore {
 
     fn start(catalogue: Catalogue, request: Request) -> Result<Self, OpenError> {
         let Request { start, mut bounds, is_symmetry_optional } = request;
-        let entry = catalogue.find(&start.protocol)?;
+        let entry = catalogue.entry_of(&start)?;
         if bounds.symmetry && is_symmetry_optional {
             bounds.symmetry = entry.is_symmetric(&start);
         }

@@ -258,7 +258,7 @@ impl Task for Find {
 
     fn start(catalogue: Catalogue, request: Request) -> Result<Self, SearchError> {
         let Request { start, query, options, aliases, count, .. } = &request;
-        let entry = catalogue.find(&start.protocol)?;
+        let entry = catalogue.entry_of(start)?;
         let mut finder = Finder::with_assumptions(
             entry,
             start,

@@ -16,10 +16,8 @@ pub struct Report {
     /// The system's predefined question that was asked, if any.
     pub question: Option<Question>,
     /// The settled answer to `question`, unless the search has found a counterexample. The theorem does not affect `verdict`.
-    #[serde(default)]
     pub theorem: Option<Theorem>,
     /// The search condition, restated to show the user how it was parsed.
-    #[serde(default)]
     pub reading: String,
     /// Whether a run that satisfies the condition was found, was proved not to exist, or neither.
     pub verdict: Verdict,
@@ -35,12 +33,10 @@ pub struct Report {
     /// assumptions to which the search was restricted and a warning that the system is simplified. A proof has only that warning.
     pub scope: Option<String>,
     /// Whether no run was found even though the user allowed faults that may violate the system's assumptions.
-    #[serde(default)]
     pub is_beyond_assumptions: bool,
     /// If fewer runs were found than requested: why the search does not prove that no further run exists.
     pub no_proof: Option<NoProof>,
     /// The subexpressions of the condition that were never true during the search, if that is why it is inconclusive.
-    #[serde(default)]
     pub unseen: Vec<String>,
     /// The runs found, in the order of discovery.
     pub found: Vec<FoundRun>,
@@ -155,20 +151,16 @@ pub struct FoundRun {
     /// The number of servers, if the search chose a smaller cluster than the default.
     pub smaller_cluster: Option<u64>,
     /// The ids of the limits that the search set to their least values, such as `entries-max`.
-    #[serde(default)]
     pub lowered_limits: Vec<String>,
     /// The id of the scenario whose commands gave the run, if a scenario did.
-    #[serde(default)]
     pub scenario: Option<String>,
     /// A summary such as `Found at step 40: 1 fault, 2 operations.`
     pub sentence: String,
-    /// The text that [`FoundRun::answer`] returns. Empty if deserialised from a search shard's report written by an older release.
-    #[serde(default)]
+    /// The text that [`FoundRun::answer`] returns.
     pub(super) answer: String,
     /// A warning that the run violates one of the system's assumptions, if that violation may affect the answer.
     pub caveat: Option<String>,
     /// The `(step, description)` of each client operation, fault and repair in the run.
-    #[serde(default)]
     pub actions: Vec<(u64, String)>,
 }
 

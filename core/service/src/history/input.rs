@@ -28,7 +28,7 @@ impl Source {
     pub(super) fn read(&self, catalogue: Catalogue) -> Result<Input, Error> {
         match self {
             Self::Run(recipe) => {
-                let session = catalogue.find(&recipe.protocol).and_then(|entry| entry.open(recipe));
+                let session = catalogue.entry_of(recipe).and_then(|entry| entry.open(recipe));
                 Ok(Input::of_session(&session.map_err(Error::Run)?))
             }
             Self::Text { bytes, options } => Input::of_text(bytes, options),

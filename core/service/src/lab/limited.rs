@@ -177,6 +177,6 @@ fn work_max(stage: &Stage, percent: u32) -> u64 {
 
 /// Returns what a property throws at the end of a run.
 fn error_of_property(catalogue: Catalogue, run: &Recipe) -> Option<String> {
-    let program = catalogue.program(&run.protocol)?;
+    let program = catalogue.program_of(run)?;
     Some(program.error_of_property(&program.entry.open(run).ok()?)?.text)
 }

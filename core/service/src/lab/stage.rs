@@ -54,7 +54,7 @@ impl StageTest {
                         None,
                     );
                 };
-                let entry = catalogue.find(&found.recipe.protocol).expect("the test has loaded this program");
+                let entry = catalogue.entry_of(&found.recipe).expect("the test has loaded this program");
                 let sentence =
                     failure_sentence(entry.meta, &found.property, found.recipe.length, &found.witness);
                 return result(Verdict::Failed, sentence, Some(found.recipe.clone()));
@@ -96,7 +96,7 @@ impl StageTest {
 
     fn running(catalogue: Catalogue, stage: &Stage, source: &str, seed: u64) -> Result<Self, Box<dyn Error>> {
         let program = catalogue.load(&spec::apply(source, &stage.specs))?;
-        let start = Recipe { seed, ..Recipe::new(program.entry.meta.slug) };
+        let start = Recipe { seed, ..Recipe::of(program.entry.meta) };
         Ok(Self::Running { check: Check::of_stage(catalogue, start.clone(), stage)?.into(), start })
     }
 
@@ -106,7 +106,7 @@ impl StageTest {
         start: &Recipe,
         bounds: Bounds,
     ) -> Result<Self, Box<dyn Error>> {
-        let mut session = catalogue.find(&start.protocol)?.open(start)?;
+        let mut session = catalogue.entry_of(start)?.open(start)?;
         play_on(&mut session, &stage.script)?;
         let request = explore::Request { start: session.recipe_here(), bounds, is_symmetry_optional: true };
         Ok(Self::Exploring { explore: Explore::start(catalogue, request)?.into(), runs: stage.runs.into() })

@@ -31,7 +31,7 @@ fn check_declarations(catalogue: Catalogue, lab: &Lab, stage: &Stage) -> Result<
             "this stage checks nothing: give it a “workload:”, or a spec before it".into(),
         ));
     }
-    let start = Recipe::new(starter.entry.meta.slug);
+    let start = Recipe::of(starter.entry.meta);
     let mut session = starter.entry.open(&start).map_err(|why| error(stage.line, why.to_string()))?;
     let is_unknown = |name: &&String| session.members().iter().all(|own| own.name != **name);
     if let Some(name) = stage.renamable.nodes.iter().find(is_unknown) {

@@ -90,7 +90,7 @@ impl Task for Likelihood {
 
     fn start(catalogue: Catalogue, request: Request) -> Result<Self, SearchError> {
         let Request { run, outcome, aliases, later, horizon, samples } = request.clone();
-        let entry = catalogue.find(&run.protocol)?;
+        let entry = catalogue.entry_of(&run)?;
         let sampler = Sampler::with_aliases(entry, &run, outcome, later, horizon, &aliases)?;
         let estimator = Estimator::new(&sampler, samples)?;
         Ok(Self { entry, request, sampler: sampler.into(), estimator, understanding: OnceCell::new() })

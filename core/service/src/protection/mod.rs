@@ -26,7 +26,7 @@ impl Task for CheckProtection {
 
     fn start(catalogue: Catalogue, challenge: lesson::Task) -> Result<Self, String> {
         let check = ProtectionCheck::new(catalogue, &challenge)?;
-        let meta = catalogue.find(&challenge.start.protocol).map_err(|error| error.to_string())?.meta;
+        let meta = catalogue.entry_of(&challenge.start).map_err(|error| error.to_string())?.meta;
         let is_correct = challenge.protection.is_some_and(|own| !is_faulty(meta, &own.start));
         Ok(Self {
             check,
@@ -62,7 +62,7 @@ impl Task for CheckProtection {
 /// Returns the question that the search answers, such as “Can this challenge also be won against the correct protocol?”.
 /// Returns `None` if `challenge` has no `protection`, or its protocol is not in `catalogue`.
 pub fn question(catalogue: Catalogue, challenge: &lesson::Task) -> Option<String> {
-    let meta = catalogue.find(&challenge.start.protocol).ok()?.meta;
+    let meta = catalogue.entry_of(&challenge.start).ok()?.meta;
     let protected = &challenge.protection.as_ref()?.start;
     let changed = meta.params.iter().filter(|spec| value(spec, protected) != value(spec, &challenge.start));
     let describe = |spec: &ParamSpec| match value(spec, protected) {

@@ -75,7 +75,7 @@ impl Question {
             set_params(&mut params, &self.with).map_err(invalid("with"))?;
         }
         let mut session =
-            entry.open(&Recipe::new(entry.meta.slug).with_params(&params)).map_err(QuestionError::Open)?;
+            entry.open(&Recipe::of(entry.meta).with_params(&params)).map_err(QuestionError::Open)?;
         let mut aliases = Aliases::default();
         aliases.play(&mut session, &self.start.join("\n"), START_STEPS_MAX).map_err(invalid("start"))?;
         Predicate::parse_with(&session, &self.condition, &aliases).map_err(invalid("condition"))?;

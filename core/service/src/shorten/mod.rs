@@ -40,7 +40,7 @@ impl Task for Shorten {
     type Report = Report;
 
     fn start(catalogue: Catalogue, Request { run, outcome, aliases }: Request) -> Result<Self, SearchError> {
-        let entry = catalogue.find(&run.protocol)?;
+        let entry = catalogue.entry_of(&run)?;
         let shortener = Shortener::with_aliases(entry, &run, outcome, &aliases)?;
         Ok(Self {
             entry,

@@ -48,7 +48,7 @@ impl Task for Sweep {
 
     fn start(catalogue: Catalogue, request: Request) -> Result<Self, String> {
         let Request { run, overrides, seeds } = request;
-        let entry = catalogue.find(&run.protocol).map_err(|error| error.to_string())?;
+        let entry = catalogue.entry_of(&run).map_err(|error| error.to_string())?;
         let source = if run.length == 0 { Source::idle() } else { Source::commands(entry, &run)? };
         let plan = Plan::new(entry, overridden(run.start(), &overrides), source, None)?;
         let report = plan.empty_report(seeds.end.saturating_sub(seeds.start));

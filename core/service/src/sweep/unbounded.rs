@@ -68,7 +68,7 @@ pub(super) fn predict(
         return Err("beyond the simulated range, wanted a number of nodes, not a list".into());
     }
     let program = Program::of(entry);
-    let mut template = Recipe::new(&start.protocol);
+    let mut template = Recipe::of(entry.meta);
     match program {
         Some(program) => program.check_unbounded(&params).map_err(|error| error.to_string())?,
         // Use the largest possible run only to check whether a formula applies to the faulty variants. The values

@@ -76,7 +76,7 @@ fn declarations_name_existing_rules_and_kinds_and_every_message_takes_its_route(
     for entry in entries() {
         let (meta, mut routes) = (entry.meta, vec![]);
         let index = |name: &str| meta.messages.iter().position(|own| own.name == name).expect(name);
-        for spec in entry.open(&Recipe::new(meta.slug)).unwrap().vocabulary().actions {
+        for spec in entry.open(&Recipe::of(meta)).unwrap().vocabulary().actions {
             match *spec {
                 ActionSpec::Implied { rules, .. } | ActionSpec::Advances { rules, .. } => {
                     for id in rules {

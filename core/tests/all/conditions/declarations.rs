@@ -12,23 +12,22 @@ use playground_core::view::{Lens, MarkKind, NodeFrame, Panel, Rank};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Labelled values as they are displayed: the label, the first cell of its row, and the value.
-type Values = Vec<(&'static str, Option<String>, String)>;
+type Values = Vec<(String, Option<String>, String)>;
 
 fn values(node: &NodeFrame) -> Values {
     let mut all: Values =
-        node.view.headline.iter().map(|fact| (fact.label, None, node.say(&fact.value))).collect();
+        node.view.headline.iter().map(|fact| (fact.label.to_string(), None, node.say(&fact.value))).collect();
     for panel in &node.view.panels {
         match panel {
             Panel::Facts { facts, .. } => {
-                all.extend(facts.iter().map(|fact| (fact.label, None, node.say(&fact.value))))
+                all.extend(facts.iter().map(|fact| (fact.label.to_string(), None, node.say(&fact.value))))
             }
             Panel::Table { columns, rows, .. } => {
                 for row in rows {
                     all.extend(
-                        columns
-                            .iter()
-                            .zip(row)
-                            .map(|(label, cell)| (*label, Some(node.say(&row[0])), node.say(cell))),
+                        columns.iter().zip(row).map(|(label, cell)| {
+                            (label.to_string(), Some(node.say(&row[0])), node.say(cell))
+                        }),
                     );
                 }
             }
@@ -59,7 +58,7 @@ impl Check {
         {
             let node = session.node(id, &Lens { panels: true, ..Lens::BARE }).unwrap();
             self.seen.extend((node.view.rank == Rank::Leads).then_some("somebody is leader"));
-            let role = ("the role", None, format!("{} {:?}", node.view.role, node.view.rank));
+            let role = ("the role".to_owned(), None, format!("{} {:?}", node.view.role, node.view.rank));
             let mut by_reads = BTreeMap::from([
                 (Reads::OwnNode, vec![]),
                 (Reads::AllNodes, vec![]),
@@ -160,7 +159,7 @@ fn every_situation_has_names_that_agree_and_comes_true_somewhere() {
         let others =
             OTHER_RUNS.iter().filter(|text| text.starts_with(&format!("protocol {}\n", entry.meta.slug)));
         scenarios.extend(others.map(|text| ("other parameters", open_text(text))));
-        let open = || entry.open(&Recipe::new(entry.meta.slug)).unwrap();
+        let open = || entry.open(&Recipe::of(entry.meta)).unwrap();
         scenarios.push(("the defaults", open()));
         let start = open();
         let situations = start.vocabulary().situations;

@@ -90,10 +90,10 @@ fn shown_at(session: &mut Session, step: u64) -> Shown {
     let (mut shown, declared) = (Shown::new(), session.vocabulary().values);
     for node in &session.frame(&Lens { panels: true, ..Lens::BARE }).nodes {
         let name = session.name(node.id);
-        if session.meta().roles.contains(&node.view.role) {
+        if session.meta().roles.contains(&&*node.view.role) {
             shown.insert(Claim::Role(format!("{name} is {}", node.view.role)));
         }
-        let of_fact = |fact: &Fact| (fact.label, String::new(), node.say(&fact.value));
+        let of_fact = |fact: &Fact| (fact.label.clone(), String::new(), node.say(&fact.value));
         let mut values: Vec<_> = node.view.headline.iter().map(of_fact).collect();
         for panel in &node.view.panels {
             match panel {
@@ -103,9 +103,9 @@ fn shown_at(session: &mut Session, step: u64) -> Shown {
                     let mut keys = BTreeSet::new();
                     for row in rows.iter().filter(|row| keys.insert(node.say(&row[0]))) {
                         let cells = columns.iter().zip(row).skip(1);
-                        values.extend(
-                            cells.map(|(label, cell)| (*label, node.say(&row[0]) + " at ", node.say(cell))),
-                        );
+                        values.extend(cells.map(|(label, cell)| {
+                            (label.clone(), node.say(&row[0]) + " at ", node.say(cell))
+                        }));
                     }
                 }
                 _ => {}
@@ -144,7 +144,7 @@ fn shown_from(session: &mut Session, since: u64) -> Vec<Shown> {
 
 /// Plays a run with random operations. Unless `seed` is 0, the run also has crashes and lost messages.
 fn random_run(entry: &Entry, seed: u64) -> Session {
-    let (mut session, mut chance) = (entry.open(&Recipe::new(entry.meta.slug)).unwrap(), Chance::new(seed));
+    let (mut session, mut chance) = (entry.open(&Recipe::of(entry.meta)).unwrap(), Chance::new(seed));
     // A run that is idle, or has had no operation in its first quarter, waits until a node accepts an operation.
     for _ in 0..10 * RUN_STEPS {
         if session.present() == RUN_STEPS {

@@ -1,6 +1,6 @@
 //! Checks that run on every system of the catalogue, and on some example programs. A new system is included automatically.
 
-mod detours;
+mod departures;
 mod endings;
 mod fault_model;
 mod frames;
@@ -67,7 +67,7 @@ fn left_alone_a_run_goes_on_without_later_hands() {
 #[test]
 fn a_bounded_run_stops_for_a_reason() {
     for entry in active_systems() {
-        let mut session = open(&Recipe::new(entry.meta.slug)).unwrap();
+        let mut session = open(&Recipe::of(entry.meta)).unwrap();
         assert_ne!(session.run_until(Time(50 * MS), 1_000_000), Ran::OutOfSteps);
         assert_eq!(session.run_until(Time(u64::MAX), 10), Ran::OutOfSteps, "{} goes on", entry.meta.slug);
         let mut director = Director::new(&mut session);
@@ -78,7 +78,7 @@ fn a_bounded_run_stops_for_a_reason() {
 #[test]
 fn what_is_done_to_a_message_says_to_which() {
     for entry in active_systems() {
-        let mut session = open(&Recipe::new(entry.meta.slug)).expect("it opens");
+        let mut session = open(&Recipe::of(entry.meta)).expect("it opens");
         let mut bound = LoopBound::default();
         while session.frame(&Lens::default()).flights.is_empty() {
             bound.count();

@@ -92,7 +92,7 @@ fn assert_inspector_is_worded(session: &mut Session, place: &str) {
     for mut node in frame.nodes {
         let is_worded = session.inspect(&mut node);
         assert!(is_worded && node.view.role != "running", "{place}\n{}: {:?}", node.name, node.view);
-        texts.push(node.view.role.into());
+        texts.push(node.view.role.to_string());
         for panel in &node.view.panels {
             match panel {
                 Panel::Facts { title, facts, .. } => {

@@ -37,7 +37,7 @@ fn no_command_makes_a_program_panic() {
     for entry in systems().filter(is_selected).filter(|entry| entry.meta.is_program()) {
         // The built-in programs are large, and the interpreter is slow.
         for seed in seeds(if is_built_in_program(entry.meta.slug) { 2 } else { 15 }) {
-            let start = Recipe { seed, ..Recipe::new(entry.meta.slug) };
+            let start = Recipe { seed, ..Recipe::of(entry.meta) };
             play_randomly(&start, 150, &format!("{}, seed {seed}", entry.meta.title));
         }
     }

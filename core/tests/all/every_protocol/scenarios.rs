@@ -3,7 +3,7 @@
 //! A program's calls are cached for each thread, so a check here costs much less than a test of its own.
 //! `CHAOS_OF=raft,swim` selects systems.
 
-use super::{detours, endings, fault_model, frames, programs, systems};
+use super::{departures, endings, fault_model, frames, programs, systems};
 use crate::support::{all_systems, is_selected, is_small, misses_goal};
 use crate::{figures, language, story_names};
 use all_systems::find;
@@ -71,7 +71,7 @@ fn check_system(entry: &Entry, offenders: &mut Vec<String>) {
             offenders.extend(fault_model::check(session, name));
             offenders.extend(endings::check(scenario, session, name));
             if is_small(scenario) {
-                offenders.extend(detours::check(entry, &session.recipe(), name));
+                offenders.extend(departures::check(entry, &session.recipe(), name));
                 offenders.extend(story_names::shown_ids(entry, scenario, session, name));
             }
         }

@@ -130,7 +130,7 @@ fn figures_survive_random_faults_and_extreme_parameters() {
             })
         });
         for (seed, (params, node_numbers)) in (1..).zip(extremes) {
-            let recipe = Recipe { params, node_numbers, seed, ..Recipe::new(entry.meta.slug) };
+            let recipe = Recipe { params, node_numbers, seed, ..Recipe::of(entry.meta) };
             let mut session = entry.open(&recipe).unwrap();
             let (count, mut chance) = (session.figures().len(), Chance::new(seed));
             for _ in 0..6 {

@@ -24,7 +24,7 @@ fn bands(figure: &Figure) -> Vec<&'static str> {
 fn cards(scenario: &str, step: u64) -> String {
     let frame = frame_at("pbft", scenario, step);
     let track = frame.annotations.phases.as_ref().unwrap();
-    let mut lines = vec![format!("{}: {}", track.title, track.phases[track.current.unwrap()])];
+    let mut lines = vec![format!("{}: {}", track.title, track.current_phase().unwrap())];
     for card in frame.cards().cloned() {
         let epoch = card.epoch.map(|epoch| epoch.text + if epoch.is_old { " (old)" } else { "" });
         let parts = [card.role].into_iter().chain(epoch).chain([card.value]);

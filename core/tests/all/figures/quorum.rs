@@ -119,13 +119,7 @@ fn an_abd_read_returns_only_after_its_write_back() {
     let c2 = |step| {
         let frame = frame_at("quorum", "abd", step);
         let (card, track) = (frame.nodes[4].card(), frame.annotations.phases.as_ref().unwrap());
-        format!(
-            "{}, {}: {}, {}",
-            track.title,
-            track.phases[track.current.unwrap()],
-            card.value,
-            card.counters[0]
-        )
+        format!("{}, {}: {}, {}", track.title, track.current_phase().unwrap(), card.value, card.counters[0])
     };
     assert_eq!(
         [27, 33, 38].map(c2),

@@ -25,7 +25,7 @@ fn cells(frame: &Frame, number: usize) -> Vec<String> {
 fn value(frame: &Frame, number: usize, key: &str) -> String {
     let node = &frame.nodes[number - 1];
     let rows = node.view.panels.iter().find_map(|panel| match panel {
-        Panel::Table { title: "State machine", rows, .. } => Some(rows),
+        Panel::Table { title, rows, .. } if title == "State machine" => Some(rows),
         _ => None,
     });
     rows.and_then(|rows| rows.iter().find(|row| node.say(&row[0]) == key))

@@ -42,7 +42,7 @@ fn start() -> impl Strategy<Value = Recipe> {
                 let (min, max) = spec.bounds();
                 (spec.id.into(), spec.default_value().saturating_add_signed(*offset).clamp(min, max))
             });
-            Recipe { params: params.collect(), seed, ..Recipe::new(meta.slug) }
+            Recipe { params: params.collect(), seed, ..Recipe::of(meta) }
         },
     )
 }

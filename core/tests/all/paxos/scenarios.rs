@@ -26,9 +26,9 @@ fn accepted(frame: &Frame) -> [String; 3] {
 }
 
 /// Each instance's title and phase.
-fn phases(frame: &Frame) -> Vec<(&str, &'static str)> {
+fn phases(frame: &Frame) -> Vec<(&str, &str)> {
     let track = frame.phases.iter();
-    track.map(|track| (track.title.as_str(), track.phases[track.current.unwrap()])).collect()
+    track.map(|track| (track.title.as_str(), track.current_phase().unwrap())).collect()
 }
 
 #[test]
@@ -56,9 +56,9 @@ fn a_value_is_chosen_before_anybody_knows() {
     let mut seen = vec![];
     for step in play.opens_at..=play.length {
         let frame = play.at(step);
-        let phase = phases(&frame)[0].1;
+        let phase = phases(&frame)[0].1.to_owned();
         if seen.last() != Some(&phase) {
-            seen.push(phase);
+            seen.push(phase.clone());
         }
         if phase == "chosen" && seen.len() == 4 {
             let known = [fact(&frame, "p1", "known chosen value"), fact(&frame, "l1", "learned")];

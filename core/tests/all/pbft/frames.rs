@@ -4,7 +4,7 @@ use playground_core::view::{CellState, Frame, LogView, Panel};
 
 pub(crate) fn registers(frame: &Frame, node: usize) -> Vec<String> {
     let table = frame.nodes[node].view.panels.iter().find_map(|panel| match panel {
-        Panel::Table { title: "State machine", rows, .. } => Some(rows),
+        Panel::Table { title, rows, .. } if title == "State machine" => Some(rows),
         _ => None,
     });
     table.unwrap().iter().map(|row| frame.nodes[node].say(&row[1])).collect()
@@ -24,7 +24,7 @@ pub(crate) fn cells(frame: &Frame, node: usize) -> Vec<(u64, &str, CellState)> {
 pub(crate) fn certificates(frame: &Frame, node: usize) -> Vec<String> {
     let line = |panel: &Panel| match panel {
         Panel::Quorum(quorum) => Some(format!("{}: {}", quorum.purpose, quorum.count())),
-        Panel::Facts { title: "Quorum size", .. } => Some("?".into()),
+        Panel::Facts { title, .. } if title == "Quorum size" => Some("?".into()),
         _ => None,
     };
     frame.nodes[node].view.panels.iter().filter_map(line).collect()

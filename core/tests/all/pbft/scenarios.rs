@@ -160,7 +160,7 @@ fn one_traitor_more_than_f_breaks_agreement() {
     assert_eq!(cells(&end, 3)[0], (1, "c2’s x ← 10 at n3, here c1’s x ← 1", betrayed));
     // The panel explains that nothing is guaranteed with more than f Byzantine replicas.
     let told = end.nodes[2].view.panels.iter().find_map(|panel| match panel {
-        Panel::Facts { title: "Quorum size", facts, .. } => {
+        Panel::Facts { title, facts, .. } if title == "Quorum size" => {
             facts.iter().find(|fact| fact.label.starts_with("Byzantine"))
         }
         _ => None,
@@ -237,6 +237,6 @@ fn a_request_that_a_liar_proposes_is_proposed() {
     let mut play = play("equivocating-primary");
     play.session.seek(4);
     let phases = play.session.frame(&Lens::default()).phases;
-    let current: Vec<_> = phases.iter().map(|track| track.phases[track.current.unwrap()]).collect();
+    let current: Vec<_> = phases.iter().map(|track| track.current_phase().unwrap()).collect();
     assert_eq!(current, ["request", "pre-prepare"]);
 }

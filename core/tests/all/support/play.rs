@@ -112,8 +112,8 @@ pub(crate) fn log(frame: &Frame, number: usize) -> &LogView {
 }
 
 /// Returns a server's role. `number` is 1 for n1.
-pub(crate) fn role(frame: &Frame, number: usize) -> &'static str {
-    frame.nodes[number - 1].view.role
+pub(crate) fn role(frame: &Frame, number: usize) -> &str {
+    &frame.nodes[number - 1].view.role
 }
 
 /// Returns the ids of the broken properties, in the order in which they broke.

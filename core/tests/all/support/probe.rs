@@ -9,7 +9,7 @@ use playground_core::protocol::{
     Outcome, Protocol, Role, Told, Tone,
 };
 use playground_core::time::MS;
-use playground_core::view::{Lens, MemberKind, NodeView, Rank};
+use playground_core::view::{Lens, MemberKind, NodeView};
 
 /// Three nodes that watch.
 #[derive(Debug, Clone)]
@@ -141,14 +141,7 @@ impl Protocol for Probe {
     }
 
     fn view(&self, _: &Nodes<Self>, _: NodeId, _: &Lens) -> NodeView {
-        NodeView {
-            role: "probe",
-            rank: Rank::Plain,
-            headline: None,
-            quorum: None,
-            belief: None,
-            panels: vec![],
-        }
+        NodeView::new("probe")
     }
 
     fn timer_label(&self, (): ()) -> &'static str {

@@ -8,7 +8,7 @@ use playground_core::protocol::{
     Cast, Check, Checks, Ctx, Message, MessageKind, Meta, Nodes, Operation, Part, Property, Protocol,
     Renaming, Role, Tone,
 };
-use playground_core::view::{Lens, NodeView, Rank};
+use playground_core::view::{Lens, NodeView};
 
 /// The protocol.
 #[derive(Debug, Clone)]
@@ -216,14 +216,7 @@ impl Protocol for TwoPhase {
     fn on_operation(&self, _: &mut Ctx<'_, Self>, _: &mut State, _: &Operation) {}
 
     fn view(&self, _: &Nodes<Self>, _: NodeId, _: &Lens) -> NodeView {
-        NodeView {
-            role: "manager",
-            rank: Rank::Plain,
-            headline: None,
-            quorum: None,
-            belief: None,
-            panels: vec![],
-        }
+        NodeView::new("manager")
     }
 
     fn timer_label(&self, timer: Timer) -> &'static str {

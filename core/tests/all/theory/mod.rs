@@ -89,7 +89,7 @@ fn means(entry: &Entry, case: &Case, params: &Values, fault: &str) -> Option<(u6
     let params: Vec<(String, u64)> = params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
     let mut pairs = vec![];
     for seed in 1..=case.seeds {
-        let recipe = Recipe { params: params.clone(), seed, ..Recipe::new(entry.meta.slug) };
+        let recipe = Recipe { params: params.clone(), seed, ..Recipe::of(entry.meta) };
         let mut session = entry.open(&recipe).expect("the parameters are within their bounds");
         let is_played = play_on(&mut session, &format!("{fault}\n{}", case.run)).is_ok();
         let measured = session.measures().values.into_iter().find(|own| own.id == case.measure);

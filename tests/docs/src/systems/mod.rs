@@ -62,12 +62,12 @@ fn index_row(entry: &Entry) -> [String; 3] {
 
 fn write_system(out: &mut Markdown, entry: &Entry) {
     let meta = entry.meta;
-    let session = entry.open(&Recipe::new(meta.slug)).unwrap();
+    let session = entry.open(&Recipe::of(meta)).unwrap();
     out.raw(&format!("# {}", escape(meta.title)));
     out.paragraph(&format!("**{}** {}", escape(meta.question), escape(meta.summary)));
     out.raw(&html::figure(meta));
     out.paragraph(&locations(meta));
-    let mut guarantees = guarantees(entry, &Recipe::new(meta.slug));
+    let mut guarantees = guarantees(entry, &Recipe::of(meta));
     guarantees.retain(|own| own.cases.iter().any(|case| lists_property(meta.slug, own.id, case.text)));
     let cases = guarantees
         .iter()

@@ -46,7 +46,7 @@ struct NodeState {
     /// Server or client.
     kind: NodeKind,
     /// The protocol's word for its role: `leader`, `acceptor`.
-    role: &'static str,
+    role: String,
     /// How prominent that role is.
     rank: Rank,
     /// Whether it runs.
@@ -95,7 +95,7 @@ string_union! {
 #[derive(Serialize, Tsify)]
 struct Headline {
     /// Its name: `term`.
-    label: &'static str,
+    label: String,
     /// The value as the page shows it.
     value: String,
 }
@@ -198,11 +198,12 @@ impl NodeState {
             set_us: micros(timer.set_at),
             due_us: (timer.due < Time::NEVER).then(|| micros(timer.due)),
         };
-        let headline = |fact: &view::Fact| Headline { label: fact.label, value: node.say(&fact.value) };
+        let headline =
+            |fact: &view::Fact| Headline { label: fact.label.to_string(), value: node.say(&fact.value) };
         Self {
             name: node.name.clone(),
             kind: node.kind.into(),
-            role: node.view.role,
+            role: node.view.role.to_string(),
             rank: node.view.rank.into(),
             status: node.status.into(),
             headline: node.view.headline.as_ref().map(headline),

@@ -11,9 +11,9 @@ use tsify::Tsify;
 #[serde(rename_all = "camelCase")]
 pub(super) struct Fact {
     /// The heading that it stands under.
-    group: &'static str,
+    group: String,
     /// Its name: `votedFor`.
-    label: &'static str,
+    label: String,
     /// The value as the page shows it.
     value: String,
     /// Whether it survives a crash.
@@ -25,9 +25,9 @@ pub(super) struct Fact {
 #[serde(rename_all = "camelCase")]
 pub(super) struct Table {
     /// The heading.
-    title: &'static str,
+    title: String,
     /// The headings of the columns.
-    columns: Vec<&'static str>,
+    columns: Vec<String>,
     /// The cells, as many in each row as there are columns.
     rows: Vec<Vec<String>>,
     /// Whether it survives a crash.
@@ -131,8 +131,8 @@ pub(super) fn facts(panels: &[Panel], names: &NodeFrame) -> Vec<Fact> {
     for panel in panels {
         let Panel::Facts { title, kept, facts } = panel else { continue };
         all.extend(facts.iter().map(|fact| Fact {
-            group: title,
-            label: fact.label,
+            group: title.to_string(),
+            label: fact.label.to_string(),
             value: names.say(&fact.value),
             durable: *kept == Kept::Durable,
         }));
@@ -145,7 +145,8 @@ pub(super) fn tables(panels: &[Panel], names: &NodeFrame) -> Vec<Table> {
     let table = |panel: &Panel| {
         let Panel::Table { title, kept, columns, rows, .. } = panel else { return None };
         let rows = rows.iter().map(|row| row.iter().map(|cell| names.say(cell)).collect()).collect();
-        Some(Table { title, columns: columns.clone(), rows, durable: *kept == Kept::Durable })
+        let columns = columns.iter().map(ToString::to_string).collect();
+        Some(Table { title: title.to_string(), columns, rows, durable: *kept == Kept::Durable })
     };
     panels.iter().filter_map(table).collect()
 }

@@ -39,8 +39,8 @@ fn ScheduleForm() -> Html {
     let chosen = use_state(|| None::<u64>);
     let reset_chosen = chosen.setter();
     use_change(run.id, move |_| reset_chosen.set(None));
-    let mut start = Recipe { names: run.recipe.names.clone(), ..Recipe::new(run.entry.meta.slug) }
-        .with_params_of(&run.recipe);
+    let mut start =
+        Recipe { names: run.recipe.names.clone(), ..Recipe::of(run.entry.meta) }.with_params_of(&run.recipe);
     let choice = run.entry.meta.params.iter().find_map(|spec| {
         let ParamKind::Choice { .. } = spec.kind else { return None };
         let value = chosen.unwrap_or_else(|| value_of(spec, &start));

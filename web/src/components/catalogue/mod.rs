@@ -21,7 +21,7 @@ use yew::prelude::*;
 const PANEL_ID: &str = "catalogue";
 /// The id of the search field, and the name of its draft.
 const SEARCH_ID: &str = "catalogue-search";
-/// The name of the draft that holds the search. Released pages have stored it under this name.
+/// The name of the draft that holds the search. Drafts are stored under this name, so it must not change.
 const SEARCH_DRAFT: &str = "shelf-search";
 
 /// The slugs of the best-known systems, which the catalogue lists first, in their own section.

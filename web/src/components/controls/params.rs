@@ -53,7 +53,7 @@ impl Draft {
 
     /// Returns the settings with the typed node numbers, or the reason why the protocol of `run` refuses them.
     fn checked(&self, run: &RunState) -> Result<Recipe, String> {
-        let mut start = Recipe { params: self.settings.params.clone(), ..Recipe::new(run.entry.meta.slug) };
+        let mut start = Recipe { params: self.settings.params.clone(), ..Recipe::of(run.entry.meta) };
         if !self.numbers.trim().is_empty() {
             start.reset_param(node_numbers::SIZE);
             start.node_numbers = node_numbers::parse(&self.numbers)
@@ -78,7 +78,7 @@ pub(super) fn ParamsForm() -> Html {
     let refused = use_state(|| None::<Draft>);
     let draft = (*refused).clone().unwrap_or_else(|| Draft::new(run.recipe.start()));
     let setter = refused.setter();
-    let applied = Recipe::new(run.entry.meta.slug).with_params_of(&run.recipe);
+    let applied = Recipe::of(run.entry.meta).with_params_of(&run.recipe);
     use_effect_with(applied, move |_| setter.set(None));
     let on_edit = {
         let run = run.clone();

@@ -46,7 +46,7 @@ pub(super) fn MessageDetails(MessageDetailsProps { scene, id }: &MessageDetailsP
             <Section title="Fields">
                 <dl class="facts">
                     for field in &message.fields {
-                        <Fact label={field.label}>{ value(scene, &field.value, None) }</Fact>
+                        <Fact label={field.label.clone()}>{ value(scene, &field.value, None) }</Fact>
                     }
                 </dl>
                 if message.fields.is_empty() {

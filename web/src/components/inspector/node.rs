@@ -79,7 +79,7 @@ fn word_previous(scene: &Scene, previous: &NodeFrame) -> Option<NodeFrame> {
 /// Returns a node's role, status and Byzantine behaviour: `leader, paused`.
 fn describe_role(node: &NodeFrame) -> String {
     let role = match node.status {
-        Status::Up => node.view.role.to_owned(),
+        Status::Up => node.view.role.to_string(),
         Status::Paused => format!("{}, paused", node.view.role),
         Status::Crashed => return "crashed".into(),
     };
@@ -95,7 +95,7 @@ fn headline(scene: &Scene, node: &NodeFrame, previous: Option<&NodeFrame>) -> Ht
     html! {
         <dl class="facts headline">
             if let Some(fact) = &node.view.headline {
-                <Fact label={fact.label}>{ value(scene, &fact.value, previous_value) }</Fact>
+                <Fact label={fact.label.clone()}>{ value(scene, &fact.value, previous_value) }</Fact>
             }
             if let Some(belief) = &node.view.belief {
                 <Fact label="believes">{ value(scene, &belief.thinks, None) }</Fact>

@@ -19,7 +19,7 @@ pub fn OverviewFacts() -> Html {
         if !facts.is_empty() {
             <dl>
                 for fact in facts {
-                    <Fact label={fact.label}>{ value(&scene, &fact.value, None) }</Fact>
+                    <Fact label={fact.label.clone()}>{ value(&scene, &fact.value, None) }</Fact>
                 }
             </dl>
         }

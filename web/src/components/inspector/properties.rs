@@ -23,11 +23,9 @@ use yew::prelude::*;
 #[component]
 pub fn PropertyList() -> Html {
     let (scene, run) = (use_scene(), use_run());
-    let settings = Recipe::new(scene.meta.slug).with_params_of(&scene.session.borrow().recipe());
+    let settings = Recipe::of(scene.meta).with_params_of(&scene.session.borrow().recipe());
     let all = use_memo(settings, |settings| {
-        crate::protocols::find(&settings.protocol)
-            .map(|entry| guarantees(entry, settings))
-            .unwrap_or_default()
+        crate::protocols::entry_of(settings).map(|entry| guarantees(entry, settings)).unwrap_or_default()
     });
     let findings = &listed_findings(scene.meta.slug, &run.findings);
     let (requests, has_later_requests) = scene.session.borrow().stored_unanswered_requests();

@@ -95,7 +95,7 @@ mod tests {
     fn every_run_has_at_least_two_different_things_to_try() {
         for entry in catalogue() {
             for current in entry.scenarios.iter().map(Some).chain([None]) {
-                let actions: Vec<_> = suggestions(entry, current, &Recipe::new(entry.meta.slug))
+                let actions: Vec<_> = suggestions(entry, current, &Recipe::of(entry.meta))
                     .into_iter()
                     .map(|each| each.action)
                     .collect();
@@ -115,7 +115,7 @@ mod tests {
     fn the_next_button_leads_through_all_scenarios() {
         for entry in catalogue() {
             for pair in entry.scenarios.windows(2) {
-                let first = suggestions(entry, Some(&pair[0]), &Recipe::new(entry.meta.slug)).remove(0);
+                let first = suggestions(entry, Some(&pair[0]), &Recipe::of(entry.meta)).remove(0);
                 assert_eq!((first.is_next, first.action), (true, RunAction::OpenScenario(pair[1].id.into())));
             }
         }

@@ -4,7 +4,7 @@
 
 use super::{Origin, store};
 use playground_course::lesson::{Lab, Lesson};
-use playground_program::{ProgramSource, spec};
+use playground_program::spec;
 use std::rc::Rc;
 
 /// An open lab. It is cheap to clone.
@@ -52,5 +52,5 @@ impl PartialEq for LabState {
 
 /// Returns the specs of the protocol with a slug; empty if it has none.
 pub fn specs_of(slug: &str) -> &'static str {
-    ProgramSource::find(slug).map_or("", |source| spec::split(&source.text).1)
+    crate::protocols::PROGRAMS.source(slug).map_or("", |source| spec::split(source.text()).1)
 }

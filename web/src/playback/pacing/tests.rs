@@ -190,7 +190,7 @@ fn less_motion_and_pauses_leave_the_sentences_as_they_are() {
 #[test]
 fn a_run_that_nobody_has_seen_yet_is_narrated_too() {
     for entry in catalogue() {
-        let mut session = entry.open(&Recipe::new(entry.meta.slug)).expect("the defaults are usable");
+        let mut session = entry.open(&Recipe::of(entry.meta)).expect("the defaults are usable");
         let seen = play(entry, &mut session, 20_000.0, Playback::Moving);
         if session.next_at().is_some() {
             assert!(seen.lasted_ms >= 20_000.0, "{}", entry.meta.slug);

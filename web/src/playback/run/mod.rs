@@ -52,6 +52,8 @@ pub struct Run {
     pub scenario_steps: Option<StepRange>,
     /// From the step at which the run was opened to its end; `None` if it was opened at its end. Playback pauses at the end.
     pub story: Option<StepRange>,
+    /// The step from which messages are counted, unless the user chooses another.
+    pub measured_from: u64,
     /// Whether the run is an attempt at a task. Playback then stops at the task's goal, and not at a violation on the way.
     pub has_goal: bool,
     /// If this run was derived from another by toggling a parameter switch, the original recipe and the derived recipe.
@@ -103,7 +105,7 @@ impl Run {
     /// # Errors
     /// A parameter or one of the first commands is invalid.
     pub fn open(recipe: &Recipe, step: Option<u64>) -> Result<Self, OpenError> {
-        let entry = protocols::find(&recipe.protocol)?;
+        let entry = protocols::entry_of(recipe)?;
         let mut session = entry.begin(recipe)?;
         let mut seek = Seek::opening(recipe.length, step);
         let is_done = seek.advance(&mut session, BLOCKING_SEEK_MS)?;
@@ -129,11 +131,13 @@ impl Run {
     /// # Errors
     /// The protocol has no such scenario.
     pub fn scenario(entry: &'static Entry, id: &str) -> Result<Self, OpenError> {
-        let session = entry.scenario(id)?.session;
+        let opened = entry.scenario(id)?;
+        let measured_from = opened.opens_at;
+        let session = opened.without_empty_start().session;
         let steps = StepRange { start: session.present(), end: session.length() };
         let scenario = entry.scenarios.iter().find(|scenario| scenario.id == id).zip(Some(steps));
         let commands = session.recipe().commands.len();
-        Ok(Self::new(entry, scenario, session, None, commands))
+        Ok(Self { measured_from, ..Self::new(entry, scenario, session, None, commands) })
     }
 
     /// Opens a protocol's first scenario, or an empty run if it has none.
@@ -143,7 +147,7 @@ impl Run {
     pub fn first(entry: &'static Entry) -> Result<Self, OpenError> {
         match entry.scenarios.first() {
             Some(scenario) => Self::scenario(entry, scenario.id),
-            None => Self::open(&Recipe::new(entry.meta.slug), None),
+            None => Self::open(&Recipe::of(entry.meta), None),
         }
     }
 
@@ -162,6 +166,7 @@ impl Run {
             scenario,
             scenario_steps,
             story: None,
+            measured_from: 0,
             has_goal: false,
             switched_from: None,
             aliases: Rc::default(),
@@ -193,11 +198,19 @@ impl Run {
         run
     }
 
+    /// Goes back to the start of a scenario that has just been opened after its first steps. Does nothing to any other run.
+    pub fn include_skipped_steps(&mut self) {
+        if let Some(story) = self.story.filter(|story| self.measured_from < story.start) {
+            self.story = Some(StepRange { start: self.measured_from, ..story });
+            self.seek(self.measured_from);
+        }
+    }
+
     /// Makes this run a live cluster, which plays by the clock and never stops by itself while an event is pending.
     #[must_use]
     pub fn into_live(self) -> Self {
         let live_speed = Some(live::speed(&self.session.borrow()));
-        Self { live_speed, scenario: None, scenario_steps: None, story: None, ..self }
+        Self { live_speed, scenario: None, scenario_steps: None, story: None, measured_from: 0, ..self }
     }
 
     /// Returns whether the run is a live cluster.
@@ -359,6 +372,7 @@ impl Run {
         if is_initial {
             let has_story = self.frame.step < self.frame.head && !self.is_forked() && !self.is_live();
             self.story = has_story.then_some(StepRange { start: self.frame.step, end: self.frame.head });
+            self.measured_from = self.story.map_or(0, |story| story.start);
         }
     }
 }
@@ -382,7 +396,7 @@ fn find_scenario(entry: &'static Entry, recipe: &Recipe) -> Option<(&'static Sce
             && recipe.node_numbers == scenario.node_numbers
     };
     entry.scenarios.iter().filter(has_same_setup).find_map(|scenario| {
-        let played = entry.scenario(scenario.id).ok()?.session;
+        let played = entry.scenario(scenario.id).ok()?.without_empty_start().session;
         let steps = StepRange { start: played.present(), end: played.length() };
         (played.recipe().commands == recipe.commands).then_some((scenario, steps))
     })

@@ -70,7 +70,7 @@ pub enum RunAction {
         /// The link of the whole run that the search found.
         link: String,
     },
-    /// Reruns the run with the parameters and node numbers of this recipe. A live cluster starts anew.
+    /// Plays the open run again, with the parameters and node numbers of this recipe. A live cluster starts anew.
     Rerun(Recipe),
     /// Opens an empty run with the current parameters and this seed.
     RestartWithSeed(u64),

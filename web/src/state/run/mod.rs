@@ -75,8 +75,8 @@ pub struct RunState {
     pub spacetime: Rc<SpaceTime>,
     /// The system's own figures at the step of `frame`.
     pub figures: Rc<Vec<Figure>>,
-    /// The step at which the run was opened; 0 if it was opened at its end.
-    pub opens_at: u64,
+    /// The step from which messages are counted, unless the user chooses another.
+    pub measured_from: u64,
     /// Whether the run stands at the end of its story.
     pub is_at_end: bool,
     /// The seek that goes on in the background, if any.
@@ -183,7 +183,7 @@ impl RunState {
             window: run.window,
             spacetime: run.spacetime.clone(),
             figures: run.figures.clone(),
-            opens_at: run.story.map_or(0, |story| story.start),
+            measured_from: run.measured_from,
             is_at_end: run.is_at_end(),
             pending_seek: run.pending_seek.clone(),
             tour: player.tour_view(),

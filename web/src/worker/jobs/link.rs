@@ -8,7 +8,7 @@ use playground_engine::session::Session;
 /// Returns a link's protocol and recipe.
 pub(super) fn recipe_of(link: &str) -> Result<(&'static Entry, Recipe), String> {
     let recipe = Recipe::from_link(link).map_err(|error| error.to_string())?;
-    let entry = protocols::find(&recipe.protocol).map_err(|error| error.to_string())?;
+    let entry = protocols::entry_of(&recipe).map_err(|error| error.to_string())?;
     Ok((entry, recipe))
 }
 

@@ -11,7 +11,7 @@ const KEYWORD: &str = "schedule ";
 
 /// Plays `schedule` from the empty run `start`, with more clients if the schedule needs them. The address opens at the last step.
 pub(super) fn play(mut start: Recipe, schedule: &str) -> Result<Played, String> {
-    let entry = protocols::find(&start.protocol).map_err(|error| error.to_string())?;
+    let entry = protocols::entry_of(&start).map_err(|error| error.to_string())?;
     let text = format!("protocol {}\n{KEYWORD}{schedule}\nopen here", start.protocol);
     let mut parsed = RunText::parse(&protocols::catalogue(), &text, Some(start.clone()));
     if let Some(clients) = clients_param(entry.meta) {

@@ -46,7 +46,7 @@ impl Played {
 pub(super) fn write(address: &str) -> Result<String, String> {
     let address = fragment::parse(address)?;
     let Target::Link { recipe, .. } = &address.target else { return Err("the run has no link".into()) };
-    let entry = protocols::find(&recipe.protocol).map_err(|error| error.to_string())?;
+    let entry = protocols::entry_of(recipe).map_err(|error| error.to_string())?;
     script::write(entry, recipe, address.step.unwrap_or(0).min(recipe.length))
         .map_err(|error| error.to_string())
 }

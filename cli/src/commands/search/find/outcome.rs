@@ -62,9 +62,7 @@ impl Outcome {
         let Identity { start, condition, .. } = &self.search;
         console.offer(|| self.report.found.first().map(|found| Page::run(&found.recipe)));
         if format.wants_summary(console) {
-            // A shard of an earlier release has no reading.
-            let reading = if self.report.reading.is_empty() { condition } else { &self.report.reading };
-            let heading = format!("{start}: “{reading}”");
+            let heading = format!("{start}: “{}”", self.report.reading);
             console.report(|report| summarize(report, &heading, &self.report, self.partial))?;
             return Ok(status);
         }

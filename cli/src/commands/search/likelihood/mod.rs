@@ -65,7 +65,7 @@ impl Likelihood {
         let result = task.report();
         console.offer(|| Some(Page::run(&run)));
         if self.format.wants_summary(console) {
-            let entry = catalogue().find(&run.protocol)?;
+            let entry = catalogue().entry_of(&run)?;
             console.report(|out| report::summarize(out, entry, &result, &task.jump_steps(), partial))?;
         } else {
             console.print_json(report::to_json(&run, &result, partial))?;

@@ -33,7 +33,8 @@ pub(super) fn signature(session: &mut Session, from: u64) -> u64 {
 }
 
 fn describe(session: &Session, command: &Command) -> u64 {
-    let role = |node: &NodeId| session.node(*node, &Lens::BARE).map_or("", |node| node.view.role);
+    let role =
+        |node: &NodeId| session.node(*node, &Lens::BARE).map(|node| node.view.role).unwrap_or_default();
     let (detail, role) = match command {
         Command::Operate { node, operation, .. } => (*operation, role(node)),
         Command::Byzantine { node, behaviour } => (*behaviour, role(node)),
@@ -45,7 +46,7 @@ fn describe(session: &Session, command: &Command) -> u64 {
         _ => {
             let message = message_of(command)
                 .and_then(|id| session.messages_in_flight().into_iter().find(|(own, _)| *own == id));
-            (message.map_or(0, |(_, (_, _, kind))| kind), "")
+            (message.map_or(0, |(_, (_, _, kind))| kind), "".into())
         }
     };
     Fingerprint::of(&(discriminant(command), detail, role))

@@ -12,6 +12,7 @@ use playground_engine::id::NodeId;
 use playground_engine::session::Session;
 use playground_engine::view::{MemberKind, Panel, Status, Weight};
 use serde::{Deserialize, Serialize};
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 /// Maximum cluster size for which a coverage hash (`Feature`) includes every server. Above it, only the node that acted is included.
@@ -25,10 +26,10 @@ pub(super) struct Feature {
     state: u64,
 }
 
-#[derive(Clone, Copy)]
+#[derive(Clone)]
 struct Summary {
     status: Status,
-    role: &'static str,
+    role: Cow<'static, str>,
     numbers: [i64; 3],
 }
 
@@ -67,13 +68,13 @@ impl Coverage {
 
     fn feature(&mut self, session: &Session, actor: NodeId) -> Feature {
         let own = summary(session, actor);
-        self.servers.iter_mut().filter(|(id, _)| *id == actor).for_each(|(_, known)| *known = own);
+        self.servers.iter_mut().filter(|(id, _)| *id == actor).for_each(|(_, known)| known.clone_from(&own));
         let describe = |summary: &Summary| {
             let rank = |at: usize| {
                 self.servers.iter().filter(|(_, other)| other.numbers[at] < summary.numbers[at]).count()
                     as u64
             };
-            Fingerprint::of(&(summary.status, summary.role, rank(0), rank(1), rank(2)))
+            Fingerprint::of(&(summary.status, &summary.role, rank(0), rank(1), rank(2)))
         };
         // Sums do not depend on the order of the nodes.
         let state = self.servers.iter().fold(0, |sum: u64, (_, summary)| sum.wrapping_add(describe(summary)));

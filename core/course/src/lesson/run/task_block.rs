@@ -157,7 +157,7 @@ impl LessonRun {
 
     /// Returns a warning if the goal contains a `not X` whose `X` is never true, either in the sample solution or in a set of random runs.
     pub(in crate::lesson) fn vacuous_goal(&self, task: &Task, goal: &Field) -> Option<Diagnostic> {
-        let entry = self.catalogue.find(&task.start.protocol).ok()?;
+        let entry = self.catalogue.entry_of(&task.start).ok()?;
         let run = task.solution.as_ref().map_or(&task.start, |solution| &solution.run);
         let predicate = Predicate::parse_with(&self.session, &task.goal, &self.aliases).ok()?;
         let unseen = unseen_negations(entry, run, task.start.length, &predicate).ok()?;
@@ -256,5 +256,5 @@ fn only_evades_budget(problem: &Problem, grade: &Grade, task: &Task) -> bool {
 
 pub(super) fn open_recipe(catalogue: Catalogue, recipe: &Recipe) -> Result<Session, String> {
     check_length(recipe)?;
-    catalogue.find(&recipe.protocol).and_then(|entry| entry.open(recipe)).map_err(|error| error.to_string())
+    catalogue.entry_of(recipe).and_then(|entry| entry.open(recipe)).map_err(|error| error.to_string())
 }

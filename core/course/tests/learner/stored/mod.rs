@@ -40,6 +40,20 @@ pub(crate) fn check_stored_work(file: &str, markdown: &str, lesson: &Lesson) {
                 let grade =
                     Grader::new(catalogue(), task).unwrap().grade(&Recipe::from_link(answer).unwrap());
                 assert!(grade.passes() || grade.problems == [Problem::OlderRevision], "{file}: {grade:?}");
+                let handed_in = Progress::of_answers(catalogue(), lesson, &answers);
+                assert_eq!(
+                    handed_in.pages.iter().any(|page| page.is_from_older_revision),
+                    !grade.passes(),
+                    "{file}: {id}"
+                );
+                // The page grades the recipe of the run that it has opened, and puts that recipe's link into the address.
+                let reopened = all_systems::open(&Recipe::from_link(answer).unwrap()).unwrap().recipe();
+                let mut grader = Grader::new(catalogue(), task).unwrap();
+                assert_eq!(
+                    grader.grade(&Recipe::from_link(&reopened.to_link()).unwrap()),
+                    grade,
+                    "{file}: {id}"
+                );
                 let homework =
                     checked(&derive(markdown, &Selection::parse(id).unwrap()).unwrap()).lesson.unwrap();
                 assert_eq!(

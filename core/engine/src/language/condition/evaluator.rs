@@ -54,9 +54,7 @@ impl Evaluator {
             }
             _ => false,
         };
-        let looks_back =
-            condition.contains(&|part| matches!(part, Condition::Repeats(own) if own.times.is_none()));
-        let first = if looks_back { 0 } else { since };
+        let first = if until.has_again() { 0 } else { since };
         let mut this = Self {
             has_local_roles: session.any_world().vocabulary().role_reads == Reads::OwnNode,
             has_local_values: !condition.contains(&is_shared),

@@ -15,6 +15,11 @@ const LEXICON_WORDS_MAX: usize = 40;
 const PROSE_WORDS_MIN: usize = 3;
 
 impl Until {
+    /// Returns whether the condition contains `again`.
+    pub(in crate::language) fn has_again(&self) -> bool {
+        self.condition.contains(&|part| matches!(part, Condition::Repeats(own) if own.times.is_none()))
+    }
+
     /// Parses the rest of a line. `is_line` says that the line belongs to a run text.
     pub(in crate::language) fn read(cast: &Cast, words: &mut Words<'_>, is_line: bool) -> Parsed<Self> {
         if let Some(place) = words.comment_in_word() {

@@ -363,11 +363,11 @@ impl Label {
         view: &'v NodeView,
         is_label: &dyn Fn(&str) -> bool,
     ) -> Option<&'v Phrase> {
-        let headline = view.headline.as_ref().filter(|fact| self.row.is_none() && is_label(fact.label));
+        let headline = view.headline.as_ref().filter(|fact| self.row.is_none() && is_label(&fact.label));
         headline.map(|fact| &fact.value).or_else(|| {
             view.panels.iter().find_map(|panel| match (panel, &self.row) {
                 (Panel::Facts { facts, .. }, None) => {
-                    facts.iter().find(|fact| is_label(fact.label)).map(|fact| &fact.value)
+                    facts.iter().find(|fact| is_label(&fact.label)).map(|fact| &fact.value)
                 }
                 (Panel::Table { columns, rows, .. }, Some(row)) => {
                     let column = columns.iter().position(|column| is_label(column))?;

@@ -28,7 +28,7 @@ impl dyn AnyWorld + '_ {
     fn node_frame_with(&self, id: NodeId, waiting: usize, lens: &Lens) -> NodeFrame {
         let member = &self.roster()[id.index()];
         let (mut view, meta) = (self.node_view(id, lens), self.meta());
-        self_check!(meta.has_role(view.role), "{} lacks the role {}", meta.slug, view.role);
+        self_check!(meta.has_role(&view.role), "{} lacks the role {}", meta.slug, view.role);
         if !lens.panels {
             view.panels.retain(|panel| matches!(panel, Panel::Log(_)));
         }

@@ -5,6 +5,7 @@ use super::marks::marks_here;
 use super::steps::end_by;
 use crate::kernel::trace::Effect;
 use crate::run::any_world::AnyWorld;
+use crate::view::PhaseTrack;
 use crate::view::{
     Downtime, ExcerptMessage, ExcerptStep, FlightFate, MarkKind, PhaseInterval, RunExcerpt, Status, StrokeEnd,
 };
@@ -124,10 +125,11 @@ fn add_messages(excerpt: &mut RunExcerpt, world: &dyn AnyWorld) {
 /// Ends the phases that instances have left, and begins those that they have entered.
 fn add_phases(excerpt: &mut RunExcerpt, world: &dyn AnyWorld, is_for_diagram: bool) {
     let tracks = if is_for_diagram { world.diagram_phases() } else { world.phases() };
-    let mut entered: Vec<(&'static str, String)> = tracks
-        .into_iter()
-        .filter_map(|track| Some((*track.phases.get(track.current?)?, track.title)))
-        .collect();
+    let current_phase = |mut track: PhaseTrack| {
+        let index = track.current.filter(|index| *index < track.phases.len())?;
+        Some((track.phases.swap_remove(index), track.title))
+    };
+    let mut entered = Vec::from_iter(tracks.into_iter().filter_map(current_phase));
     for open in excerpt.phases.iter_mut().filter(|interval| interval.until.is_none()) {
         match entered.iter().position(|(phase, instance)| *phase == open.phase && *instance == open.instance)
         {

@@ -36,7 +36,8 @@ impl Session {
 
     /// Returns a separate session that is being opened from this run up to its current step. It stands at step 0.
     pub fn replay(&self) -> Self {
-        let mut session = Self::new(&self.recipe_here(), self.params.clone(), self.before(0).snapshot());
+        let mut session =
+            Self::new(&self.recipe_here(), self.revision, self.params.clone(), self.before(0).snapshot());
         session.names = self.names.clone();
         session
     }

@@ -64,6 +64,8 @@ pub struct Session {
     params: Params,
     pub(crate) names: StoryNames,
     seed: u64,
+    /// The revision that the run's recipes state, so that an old hand-in is still recognised after it has been opened.
+    revision: u32,
     world: Box<dyn AnyWorld>,
     /// The id and description of each property.
     properties: Vec<(&'static str, &'static str)>,
@@ -98,12 +100,13 @@ pub const BRANCHES_MAX: usize = 64;
 
 impl Session {
     /// Creates the session of a recipe, at step 0. `world` is its initial world under `params`.
-    pub(crate) fn new(recipe: &Recipe, params: Params, mut world: Box<dyn AnyWorld>) -> Self {
+    pub(crate) fn new(recipe: &Recipe, revision: u32, params: Params, mut world: Box<dyn AnyWorld>) -> Self {
         world.set_recording(true);
         let properties = world.properties();
         let mut branch = Branch::new(&*world, properties.len());
         check_properties(&mut branch, &*world, None);
         let mut session = Self {
+            revision,
             params,
             names: StoryNames::none(world.shared_roster()),
             seed: recipe.seed,

@@ -1,7 +1,7 @@
 //! Saving and restoring branches. A link holds only one branch, but a reloaded page needs all of them.
 
 use super::Session;
-use crate::run::recipe::{REVISION, Recipe};
+use crate::run::recipe::Recipe;
 use crate::run::refusal::Refusal;
 
 /// A saved branch.
@@ -23,14 +23,14 @@ impl Session {
         let branch = &self.branches[at];
         let opening_length = if at == self.branch { self.opening_length } else { 0 };
         Recipe {
-            protocol: self.world.meta().slug.into(),
             params: self.params.changed().map(|(spec, value)| (spec.id.into(), value)).collect(),
             node_numbers: self.params.node_numbers().into(),
-            revision: REVISION,
             names: self.names.for_recipe(),
+            revision: self.revision,
             seed: self.seed,
             commands: branch.commands.clone(),
             length: branch.head.max(opening_length),
+            ..Recipe::of(self.world.meta())
         }
     }
 

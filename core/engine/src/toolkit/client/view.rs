@@ -2,7 +2,7 @@
 
 use super::Client;
 use crate::base::value::or;
-use crate::view::{Fact, Kept, NodeView, Panel, Rank};
+use crate::view::{Fact, Kept, NodeView, Panel};
 
 /// Returns the view of a running client.
 pub fn up_view(client: &Client) -> NodeView {
@@ -20,7 +20,7 @@ pub fn memory_panel(client: &Client, believes: Fact) -> Panel {
         Fact::new("last answer", answered),
         Fact::new("waiting", client.queue.len()),
     ];
-    Panel::Facts { title: "In memory", kept: Kept::Volatile, facts }
+    Panel::facts("In memory", Kept::Volatile, facts)
 }
 
 /// Returns the view of a crashed client, which shows only its disk.
@@ -29,9 +29,9 @@ pub fn down_view(sequence: u32) -> NodeView {
 }
 
 fn client_with(panels: Vec<Panel>) -> NodeView {
-    NodeView { role: "client", rank: Rank::Plain, headline: None, quorum: None, belief: None, panels }
+    NodeView { panels, ..NodeView::new("client") }
 }
 
 fn disk_panel(sequence: u32) -> Panel {
-    Panel::Facts { title: "On disk", kept: Kept::Durable, facts: vec![Fact::new("sequenceNum", sequence)] }
+    Panel::facts("On disk", Kept::Durable, vec![Fact::new("sequenceNum", sequence)])
 }

@@ -3,7 +3,7 @@
 use crate::ECHO;
 use playground_core::recipe::Recipe;
 use playground_program::interpreter::{CallError, HostFault};
-use playground_program::{Catalogue, ProgramSource, Programs};
+use playground_program::{Catalogue, Programs};
 use playground_service::Task;
 use playground_service::check::{self, Check, Verdict};
 use playground_service::lab::{self, TestLab, Tester, Undecided};
@@ -53,7 +53,7 @@ fn work_that_lacks_the_interpreter_has_no_result() {
     assert_eq!(test_lab(), Some(HostFault::NoInterpreter));
     assert_eq!(PROGRAMS.if_downloaded(test_lab), None);
 
-    let own_program = ProgramSource::add(ECHO).unwrap().slug.as_str();
+    let own_program = PROGRAMS.add_user_source(ECHO).unwrap().slug();
     let is_found = |slug| PROGRAMS.if_downloaded(|| catalogue.find(slug).is_ok());
     assert_eq!(["chord", own_program, "raft", "rafter"].map(is_found), [None, None, Some(true), Some(false)]);
 }

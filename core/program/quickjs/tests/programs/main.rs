@@ -144,7 +144,7 @@ fn inspected(text: &str, node: &str) -> String {
 fn inspector_text(session: &mut Session, name: &str) -> String {
     let mut node = session.frame(&Lens::default()).nodes.into_iter().find(|node| node.name == name).unwrap();
     session.inspect(&mut node);
-    let mut lines = vec![node.view.role.to_owned()];
+    let mut lines = vec![node.view.role.to_string()];
     for panel in &node.view.panels {
         let place = if panel.kept() == Kept::Durable { " (on disk)" } else { "" };
         match panel {

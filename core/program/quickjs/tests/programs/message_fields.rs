@@ -18,9 +18,9 @@ fn summary(session: &Session) -> String {
 }
 
 /// Returns the labels of the inspector's fields for the first message in flight.
-fn labels(session: &mut Session) -> Vec<&'static str> {
+fn labels(session: &mut Session) -> Vec<String> {
     let id = session.frame(&Lens::BARE).flights[0].id;
-    session.message(id).unwrap().fields.iter().map(|field| field.label).collect()
+    session.message(id).unwrap().fields.iter().map(|field| field.label.to_string()).collect()
 }
 
 #[test]

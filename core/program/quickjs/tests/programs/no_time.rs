@@ -17,14 +17,14 @@ const COMMANDS: u32 = 80;
 /// Returns the protocol's default recipe, plus one recipe for each non-default value of each non-numeric parameter.
 /// Values that enable a faulty variant are skipped.
 fn starts(entry: &Entry) -> Vec<Recipe> {
-    let mut starts = vec![Recipe::new(entry.meta.slug)];
+    let mut starts = vec![Recipe::of(entry.meta)];
     for spec in entry.meta.params {
         if spec.group == ParamGroup::Twin || matches!(spec.kind, ParamKind::Number { .. }) {
             continue;
         }
         for value in (0..=spec.bounds().1).filter(|value| *value != spec.default_value()) {
             if !entry.meta.twins.iter().any(|twin| twin.params[0] == (spec.id, value)) {
-                starts.push(Recipe { params: vec![(spec.id.into(), value)], ..Recipe::new(entry.meta.slug) });
+                starts.push(Recipe { params: vec![(spec.id.into(), value)], ..Recipe::of(entry.meta) });
             }
         }
     }
@@ -93,7 +93,7 @@ fn these_runs_break_a_property_that_orders_calls_by_time_but_not_one_that_uses_s
             }} }} }}"
         );
         let entry = &load(&source).unwrap().entry;
-        broken_without_time(entry, &Recipe::new(entry.meta.slug)).is_some()
+        broken_without_time(entry, &Recipe::of(entry.meta)).is_some()
     };
     assert!(is_broken("calls[a].repliedAtMs <= calls[b].requestedAtMs"));
     assert!(!is_broken("spans[a].end < spans[b].start"));

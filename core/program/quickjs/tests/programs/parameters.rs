@@ -130,9 +130,9 @@ fn a_program_refuses_a_combination_at_its_line() {
 #[test]
 fn a_parameter_of_another_mode_is_ignored() {
     let entry = &load(RING).unwrap().entry;
-    assert!(ignored_params(entry, &Recipe::new(entry.meta.slug)).is_empty());
+    assert!(ignored_params(entry, &Recipe::of(entry.meta)).is_empty());
     assert_eq!(
-        ignored_params(entry, &Recipe { params: vec![("mode".into(), 1)], ..Recipe::new(entry.meta.slug) }),
+        ignored_params(entry, &Recipe { params: vec![("mode".into(), 1)], ..Recipe::of(entry.meta) }),
         ["leaseMs"]
     );
 }

@@ -147,7 +147,7 @@ fn the_phase_strip_follows_the_subject() {
             let mut frame = session.frame(&Lens::BARE);
             session.illustrate(&mut frame);
             let track = frame.annotations.phases.unwrap();
-            (step, format!("{}: {}", track.title, track.current.map_or("none", |index| track.phases[index])))
+            (step, format!("{}: {}", track.title, track.current.map_or("none", |index| &track.phases[index])))
         }));
         strips.dedup_by(|a, b| a.1 == b.1);
         lines.extend(strips.iter().map(|(step, strip)| format!("@{step} {strip}")));

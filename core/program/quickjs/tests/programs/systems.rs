@@ -100,7 +100,7 @@ fn no_random_run_fails_at_any_size() {
 #[test]
 fn a_run_of_a_test_keeps_to_each_systems_assumptions() {
     for entry in built_in() {
-        let report = test_from(Recipe::new(entry.meta.slug), 1);
+        let report = test_from(Recipe::of(entry.meta), 1);
         let is_judged = !report.sentence.contains("an assumption is violated");
         assert!(report.failure.is_none() && is_judged, "{}: {}", entry.meta.slug, report.sentence);
     }

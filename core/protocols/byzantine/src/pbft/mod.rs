@@ -71,7 +71,7 @@ mod paper;
 mod patience;
 mod properties;
 mod rings;
-pub mod rules;
+mod rules;
 mod scenarios;
 pub mod signing;
 pub mod state;

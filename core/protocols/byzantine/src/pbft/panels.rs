@@ -18,7 +18,7 @@ impl Pbft {
             Fact::new("watermarks", ("h = ", disk.stable.seq, ", H = ", self.high(disk))),
         ];
         facts.extend(self.rival_facts(disk));
-        Panel::Facts { title: "On disk", kept: Kept::Durable, facts }
+        Panel::facts("On disk", Kept::Durable, facts)
     }
 
     pub(super) fn memory_panel(&self, r: &Replica) -> Panel {
@@ -28,7 +28,7 @@ impl Pbft {
             Fact::new("view-change timeout", playground_engine::time::Time(self.patience_us(r))),
             Fact::new("waits for", awaited_phrase(r)),
         ];
-        Panel::Facts { title: "In memory", kept: Kept::Volatile, facts }
+        Panel::facts("In memory", Kept::Volatile, facts)
     }
 
     /// Returns the panel that explains the quorum size, and says whether more than f replicas are Byzantine.
@@ -50,7 +50,7 @@ impl Pbft {
             let more = if byzantine > f { ", more than f: nothing is promised (§3)" } else { "" };
             facts.insert(1, Fact::new("Byzantine replicas", (byzantine, more)));
         }
-        Panel::Facts { title: "Quorum size", kept: Kept::Durable, facts }
+        Panel::facts("Quorum size", Kept::Durable, facts)
     }
 }
 
@@ -65,7 +65,7 @@ fn awaited_phrase(r: &Replica) -> Phrase {
 }
 
 pub(super) fn timestamp_panel(timestamp: u32) -> Panel {
-    Panel::Facts { title: "On disk", kept: Kept::Durable, facts: vec![Fact::new("timestamp", timestamp)] }
+    Panel::facts("On disk", Kept::Durable, vec![Fact::new("timestamp", timestamp)])
 }
 
 pub(super) fn machine_panel(disk: &ReplicaDisk) -> Panel {

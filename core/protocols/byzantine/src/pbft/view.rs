@@ -49,12 +49,11 @@ impl Pbft {
             panels.push(machine_panel(disk));
         }
         NodeView {
-            role,
             rank,
             headline: Some(Fact::new("view", disk.view)),
             quorum: self.ring(r),
-            belief: None,
             panels,
+            ..NodeView::new(role)
         }
     }
 
@@ -169,7 +168,7 @@ impl Pbft {
         if let Some(view) = replicas().map(|r| r.disk.view).max().filter(|view| *view > View(0)) {
             let begun = replicas().any(|r| r.disk.view == view && r.disk.is_active());
             let title = format!("to view {view}");
-            tracks.push(PhaseTrack { title, phases: VIEW_PHASES, current: Some(usize::from(begun)) });
+            tracks.push(PhaseTrack::new(title, VIEW_PHASES, Some(usize::from(begun))));
         }
         for client in (self.n..self.n + self.clients).map(NodeId::at) {
             let Some(c) =
@@ -190,7 +189,7 @@ impl Pbft {
             let call = c.outstanding.map(|pending| pending.call).or(c.answered.map(|answered| answered.call));
             let call = call.map_or_else(String::new, |call| format!(": {call}"));
             let title = format!("request {} from {}{call}", c.sequence, self.name(client));
-            tracks.push(PhaseTrack { title, phases: PHASES, current: Some(current) });
+            tracks.push(PhaseTrack::new(title, PHASES, Some(current)));
         }
         tracks
     }
@@ -224,7 +223,7 @@ impl Pbft {
 }
 
 fn plain(role: &'static str, panels: Vec<Panel>) -> NodeView {
-    NodeView { role, rank: Rank::Plain, headline: None, quorum: None, belief: None, panels }
+    NodeView { panels, ..NodeView::new(role) }
 }
 
 /// The request that a replica executed at a sequence number, `None` for the null request, if it did and remembers.

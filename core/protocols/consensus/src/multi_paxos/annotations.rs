@@ -137,7 +137,7 @@ impl MultiPaxos {
         };
         let is_old = past.subject.number("ballot").is_some_and(|ballot| self.is_old(past, Ballot(ballot)));
         let title = past.subject.say(past.nodes.roster()) + if is_old { " (pre-empted)" } else { "" };
-        Some(PhaseTrack { title, phases, current: Some(current) })
+        Some(PhaseTrack::new(title, phases, Some(current)))
     }
 }
 

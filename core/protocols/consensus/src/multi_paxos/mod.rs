@@ -61,7 +61,7 @@
 //! # Where to read on
 //!
 //! [`state`] and [`message`] define the state and the messages. `prepare` is phase 1, `accept` is phase 2, `learn` learns and
-//! applies chosen commands, and `session` handles client requests. [`rules`] says each rule in a sentence; `properties` says what
+//! applies chosen commands, and `session` handles client requests. `rules` says each rule in a sentence; `properties` says what
 //! must hold. `SIMPLIFICATIONS` in `meta` lists where the simulation differs from its sources.
 #![doc = include_str!("about.md")]
 
@@ -77,7 +77,7 @@ pub mod message;
 mod meta;
 mod prepare;
 mod properties;
-pub mod rules;
+mod rules;
 mod scenarios;
 mod session;
 pub mod state;

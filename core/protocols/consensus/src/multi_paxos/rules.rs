@@ -219,8 +219,8 @@ rules! { list SERVER;
 }
 
 /// All rules, for the protocol's description.
-pub const ALL: &[&[&Wording]] = &[SERVER, &CLIENT.all()];
+pub(super) const ALL: &[&[&Wording]] = &[SERVER, &CLIENT.all()];
 
 /// The rules of clients.
-pub static CLIENT: ClientRules =
+pub(super) static CLIENT: ClientRules =
     ClientRules::new("Lamport 2001 §3", "van Renesse 2015 §3", "van Renesse 2015 §2");

@@ -59,7 +59,7 @@ impl MultiPaxos {
         panels.extend(quorum.clone().map(Panel::Quorum));
         panels.push(Panel::table("State machine", Kept::Volatile, ["key", "value"], s.machine.rows()));
         NodeView {
-            role: s.role.word(),
+            role: s.role.word().into(),
             rank: match s.role {
                 Role::Leader(_) => Rank::Leads,
                 Role::Candidate(_) => Rank::Tries,
@@ -160,7 +160,7 @@ impl MultiPaxos {
             facts.extend(self.promise_facts(disk));
         }
         facts.push(Fact::new("highest ballot used", disk.used));
-        Panel::Facts { title: "On disk", kept: Kept::Durable, facts }
+        Panel::facts("On disk", Kept::Durable, facts)
     }
 
     fn memory_panel(&self, s: &Server) -> Panel {
@@ -183,7 +183,7 @@ impl MultiPaxos {
         if self.forgets_promise {
             facts.extend(self.promise_facts(&s.disk));
         }
-        Panel::Facts { title: "In memory", kept: Kept::Volatile, facts }
+        Panel::facts("In memory", Kept::Volatile, facts)
     }
 
     /// Returns the facts that show the promised ballot and the server that owns that ballot.
@@ -197,13 +197,9 @@ impl MultiPaxos {
         let servers = || self.servers().filter_map(|id| server_of(nodes, id));
         let newest = servers().filter_map(|s| s.ballot().map(|ballot| (ballot, s))).max_by_key(|it| it.0);
         let Some((ballot, s)) = newest else { return Vec::new() };
-        let track =
-            |current| PhaseTrack { title: format!("ballot {ballot}"), phases: BALLOT_PHASES, current };
-        let slot = |slot: Slot, current: usize| PhaseTrack {
-            title: format!("slot {slot}"),
-            phases: SLOT_PHASES,
-            current: Some(current),
-        };
+        let track = |current| PhaseTrack::new(format!("ballot {ballot}"), BALLOT_PHASES, current);
+        let slot =
+            |slot: Slot, current: usize| PhaseTrack::new(format!("slot {slot}"), SLOT_PHASES, Some(current));
         match &s.role {
             Role::Follower => Vec::new(),
             Role::Candidate(candidate) => vec![track(Some(usize::from(candidate.promises.count() > 1)))],
@@ -225,7 +221,7 @@ fn answer(set: ServerSet, node: NodeId) -> Answer {
 }
 
 fn plain(role: &'static str, panels: Vec<Panel>) -> NodeView {
-    NodeView { role, rank: Rank::Plain, headline: None, quorum: None, belief: None, panels }
+    NodeView { panels, ..NodeView::new(role) }
 }
 
 /// Maximum number of rows in a table.

@@ -172,7 +172,7 @@ impl Paxos {
             () => "",
         };
         let title = past.nodes.say(("ballot ", ballot)) + remark;
-        PhaseTrack { title, phases: PHASES, current: Some(current) }
+        PhaseTrack::new(title, PHASES, Some(current))
     }
 }
 

@@ -50,7 +50,7 @@
 //! # Where to read on
 //!
 //! [`state`] has the agents and the acceptor's two rules, [`message`] ballots and messages; `proposer`, `acceptor` and
-//! `learner` are the handlers, [`mod@rules`] says each rule in a sentence, `properties` are what §2.1 asks for, and P2b.
+//! `learner` are the handlers, `rules` says each rule in a sentence, `properties` are what §2.1 asks for, and P2b.
 //! `SIMPLIFICATIONS` in `meta` lists where the simulation differs from its sources.
 #![doc = include_str!("about.md")]
 
@@ -65,7 +65,7 @@ pub mod message;
 mod meta;
 mod properties;
 mod proposer;
-pub mod rules;
+mod rules;
 mod scenarios;
 pub mod state;
 mod tour;

@@ -149,11 +149,7 @@ impl Paxos {
                     self.progress_of(nodes, *proposal)
                 }
             };
-            Some(PhaseTrack {
-                title: track_title(nodes, ballot, p.phase.proposal()),
-                phases: PHASES,
-                current: Some(current),
-            })
+            Some(PhaseTrack::new(track_title(nodes, ballot, p.phase.proposal()), PHASES, Some(current)))
         };
         let is_shown = |value: Word| {
             let own = proposers().filter_map(|p| p.phase.proposal()).filter(|own| own.value == value);
@@ -162,10 +158,12 @@ impl Paxos {
         let accepted = self.acceptors().filter_map(|id| self.acceptor_of(nodes, id)?.accepted);
         let orphans =
             accepted.filter(|proposal| !is_shown(proposal.value) && self.progress_of(nodes, *proposal) > 2);
-        let orphan = orphans.max().map(|proposal| PhaseTrack {
-            title: track_title(nodes, proposal.ballot, Some(proposal)),
-            phases: PHASES,
-            current: Some(self.progress_of(nodes, proposal)),
+        let orphan = orphans.max().map(|proposal| {
+            PhaseTrack::new(
+                track_title(nodes, proposal.ballot, Some(proposal)),
+                PHASES,
+                Some(self.progress_of(nodes, proposal)),
+            )
         });
         proposers().filter_map(track).chain(orphan).collect()
     }

@@ -81,7 +81,7 @@
 //!
 //! [`state`] and [`message`] are Figure 2's state and messages. `election`, `replication` and `commit` are its rules, and `session`
 //! is §8. `read_index`, `snapshot`, `membership` with `catch_up`, `transfer` and `check_quorum` cover the remaining features.
-//! [`rules`] says each rule in a sentence, `properties` are Figure 3. `SIMPLIFICATIONS` in `meta` lists where the simulation
+//! `rules` says each rule in a sentence, `properties` are Figure 3. `SIMPLIFICATIONS` in `meta` lists where the simulation
 //! differs from its sources.
 #![doc = include_str!("about.md")]
 
@@ -90,7 +90,7 @@ mod catch_up;
 mod check_quorum;
 mod commit;
 mod conditions;
-pub mod config;
+mod config;
 mod describe;
 mod disk;
 mod election;
@@ -104,7 +104,7 @@ mod properties;
 mod read_index;
 mod reads;
 mod replication;
-pub mod rules;
+mod rules;
 mod scenarios;
 mod session;
 mod snapshot;

@@ -44,14 +44,7 @@ impl Raft {
             Cell::Up(Node::Client(client)) => client::up_view(client),
             Cell::Down(Disk::Server(disk)) => self.crashed_view(nodes, id, disk, lens),
             Cell::Down(Disk::Client { sequence }) => client::down_view(*sequence),
-            Cell::Down(Disk::Empty) => NodeView {
-                role: "crashed",
-                rank: Rank::Plain,
-                headline: None,
-                quorum: None,
-                belief: None,
-                panels: Vec::new(),
-            },
+            Cell::Down(Disk::Empty) => NodeView::new("crashed"),
         }
     }
 
@@ -63,7 +56,7 @@ impl Raft {
             panels.extend(self.panels(id, s, quorum.as_ref()));
         }
         NodeView {
-            role: role_word(id, s),
+            role: role_word(id, s).into(),
             rank: match s.role {
                 Role::Leader(_) => Rank::Leads,
                 Role::PreCandidate(_) | Role::Candidate(_) => Rank::Tries,
@@ -105,11 +98,7 @@ impl Raft {
     fn crashed_view(&self, nodes: &Nodes<Self>, id: NodeId, disk: &ServerDisk, lens: &Lens) -> NodeView {
         let (config, config_index) = disk.config_at(disk.log.last_index(), self.first_config());
         NodeView {
-            role: "crashed",
-            rank: Rank::Plain,
             headline: Some(Fact::new("term", disk.current_term)),
-            quorum: None,
-            belief: None,
             panels: [
                 Panel::Log(self.log_view(nodes, id, disk, 0, flags_of(0, 0, disk), lens)),
                 self.disk_panel(disk),
@@ -118,6 +107,7 @@ impl Raft {
             .chain(self.config_panel(config, config_index))
             .chain(snapshot_panel(disk))
             .collect(),
+            ..NodeView::new("crashed")
         }
     }
 
@@ -172,7 +162,7 @@ impl Raft {
         if let Some(term) = disk.stale_entry {
             facts.push(Fact::new("stale entry", ("index ", disk.log.base(), ", term ", term)));
         }
-        Panel::Facts { title: "On disk", kept: Kept::Durable, facts }
+        Panel::facts("On disk", Kept::Durable, facts)
     }
 
     fn memory_panel(&self, s: &Server) -> Panel {
@@ -218,7 +208,7 @@ impl Raft {
             let (pieces, last) = (partial.pieces, partial.last_included_index);
             facts.push(Fact::new("snapshot coming in", (pieces, " of ", PIECES, " pieces, up to ", last)));
         }
-        Panel::Facts { title: "In memory", kept: Kept::Volatile, facts }
+        Panel::facts("In memory", Kept::Volatile, facts)
     }
 
     fn progress_panel(&self, s: &Server, me: NodeId, leader: &Leader) -> Panel {
@@ -241,9 +231,9 @@ impl Raft {
             columns.push("heard");
         }
         Panel::Table {
-            title: "Followers",
+            title: "Followers".into(),
             kept: Kept::Volatile,
-            columns,
+            columns: columns.into_iter().map(Into::into).collect(),
             rows: s.config.members().without(me).iter().map(row).collect(),
             leads: Vec::new(),
         }
@@ -262,7 +252,7 @@ impl Raft {
             facts.push(Fact::new("learners", config.learners));
         }
         facts.push(Fact::new("from", or((index > 0).then_some(("entry ", index)), "the beginning")));
-        Some(Panel::Facts { title: "Configuration", kept: Kept::Durable, facts })
+        Some(Panel::facts("Configuration", Kept::Durable, facts))
     }
 
     /// Where the newest term stands: electing, replicating, or with all committed.
@@ -279,7 +269,7 @@ impl Raft {
         };
         let lacks_leader = if term > Term(0) && current.is_none() { ", no leader" } else { "" };
         let title = format!("term {term}{lacks_leader}");
-        let mut tracks = vec![PhaseTrack { title, phases: PHASES, current }];
+        let mut tracks = vec![PhaseTrack::new(title, PHASES, current)];
         tracks.extend(leader.and_then(change_track));
         tracks.extend(leader.and_then(transfer_track));
         tracks
@@ -341,7 +331,7 @@ fn transfer_track(leader: &Server) -> Option<PhaseTrack> {
     let Role::Leader(Leader { transfer: Some(target), progress, .. }) = &leader.role else { return None };
     let is_level = progress[target.index()].match_index >= leader.disk.log.last_index();
     let current = Some(usize::from(is_level));
-    Some(PhaseTrack { title: format!("leadership transfer to {target}"), phases: TRANSFER_PHASES, current })
+    Some(PhaseTrack::new(format!("leadership transfer to {target}"), TRANSFER_PHASES, current))
 }
 
 /// Returns the phase track of the leader's latest membership change, if there was one.
@@ -354,7 +344,7 @@ fn change_track(leader: &Server) -> Option<PhaseTrack> {
         () if before.is_joint() => (JOINT_PHASES, Some(1 + usize::from(is_committed))),
         () => (CHANGE_PHASES, Some(usize::from(is_committed))),
     };
-    Some(PhaseTrack { title: format!("configuration {}", leader.config), phases, current })
+    Some(PhaseTrack::new(format!("configuration {}", leader.config), phases, current))
 }
 
 /// Returns the commit, applied and snapshot markers of a log, in a fixed order. A marker at index 0 is not drawn.
@@ -381,7 +371,7 @@ fn snapshot_panel(disk: &ServerDisk) -> Option<Panel> {
         Fact::new("configuration", snapshot.config),
         Fact::new("state", values),
     ];
-    Some(Panel::Facts { title: "Snapshot", kept: Kept::Durable, facts })
+    Some(Panel::facts("Snapshot", Kept::Durable, facts))
 }
 
 /// Marks the committed entries that a server does not know to be committed, or is about to lose.

@@ -51,7 +51,7 @@ mod manager;
 pub mod message;
 mod meta;
 mod properties;
-pub mod rules;
+mod rules;
 mod scenarios;
 mod termination;
 mod tour;

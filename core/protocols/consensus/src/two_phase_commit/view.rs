@@ -58,20 +58,19 @@ impl TwoPhaseCommit {
             Phase::Over if self.managers().any(is_in_doubt) => phases.len() - 2,
             Phase::Over => phases.len() - 1,
         };
-        let track =
-            PhaseTrack { title: format!("transaction {}", c.transaction), phases, current: Some(current) };
+        let track = PhaseTrack::new(format!("transaction {}", c.transaction), phases, Some(current));
         if c.transaction == 0 { vec![] } else { vec![track] }
     }
 }
 
 fn view(role: &'static str, rank: Rank, transaction: u32, panels: Vec<Panel>) -> NodeView {
     let headline = (transaction > 0).then(|| Fact::new("txn", transaction));
-    NodeView { role, rank, headline, quorum: None, belief: None, panels }
+    NodeView { rank, headline, panels, ..NodeView::new(role) }
 }
 
 fn disk(transaction: u32, is_committed: bool) -> Panel {
     let facts = vec![Fact::new("last transaction", transaction), Fact::new("commit record", is_committed)];
-    Panel::Facts { title: "On disk", kept: Kept::Durable, facts }
+    Panel::facts("On disk", Kept::Durable, facts)
 }
 
 fn manager_view(record: Record) -> NodeView {
@@ -86,5 +85,5 @@ fn manager_view(record: Record) -> NodeView {
         Fact::new("transaction", record.transaction),
         Fact::new("state", if record.standing == Standing::None { "none" } else { role }),
     ];
-    view(role, rank, record.transaction, vec![Panel::Facts { title: "On disk", kept: Kept::Durable, facts }])
+    view(role, rank, record.transaction, vec![Panel::facts("On disk", Kept::Durable, facts)])
 }

@@ -37,7 +37,7 @@ mod conditions;
 mod figure;
 mod meta;
 mod properties;
-pub mod rules;
+mod rules;
 mod scenarios;
 mod tour;
 mod view;

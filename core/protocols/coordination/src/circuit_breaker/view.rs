@@ -28,7 +28,7 @@ pub(super) fn phase_tracks(nodes: &Nodes<CircuitBreaker>) -> Vec<PhaseTrack> {
         let id = NodeId::at(at);
         let client = client(nodes, id).filter(|client| client.has_breaker)?;
         let title = format!("breaker of {}", nodes.say(id));
-        Some(PhaseTrack { title, phases: PHASES, current: Some(position(client.breaker.phase)) })
+        Some(PhaseTrack::new(title, PHASES, Some(position(client.breaker.phase))))
     };
     (1..nodes.len()).filter_map(track).collect()
 }

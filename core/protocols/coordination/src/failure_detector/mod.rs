@@ -38,7 +38,7 @@
 //! of a node, from a start to the next crash, is identified by its start time. So a heartbeat also shows whether its sender had
 //! crashed or was only slow. A node whose disk loses data in a crash can still lack versions that its last heartbeat listed.
 //!
-//! [`state`] has what a node remembers; `watching` has the detectors, and what happens when a node returns. [`Meta::simplifications`] lists
+//! `state` has what a node remembers; `watching` has the detectors, and what happens when a node returns. [`Meta::simplifications`] lists
 //! where the simulation differs from its sources.
 
 #![doc = include_str!("about.md")]
@@ -48,12 +48,12 @@ mod anomalies;
 mod conditions;
 mod figure;
 mod measures;
-pub mod message;
+mod message;
 mod meta;
 mod properties;
-pub mod rules;
+mod rules;
 mod scenarios;
-pub mod state;
+mod state;
 mod tour;
 mod view;
 mod watching;

@@ -58,7 +58,7 @@ fn phases(protocol: &Lock, past: &Past<'_, Lock>) -> Option<PhaseTrack> {
         _ => return None,
     };
     let title = format!("lock {} for {}", Item::WORDS[lock as usize], past.name(id));
-    Some(PhaseTrack { title, phases: &["acquire", "hold", "release"], current: Some(current) })
+    Some(PhaseTrack::new(title, &["acquire", "hold", "release"], Some(current)))
 }
 
 fn grants(past: &Past<'_, Lock>, leases: &[Lease; 2]) -> String {

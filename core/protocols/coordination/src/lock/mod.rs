@@ -33,7 +33,7 @@
 //! majority of them while its lease is still valid; otherwise it releases its grants and tries again later. Each service counts its
 //! tokens independently, so the storage cannot compare them.
 //!
-//! [`state`] has the nodes' state; `client`, `service` and `storage` are the handlers. `redlock` is what it takes to ask
+//! `state` has the nodes' state; `client`, `service` and `storage` are the handlers. `redlock` is what it takes to ask
 //! several services. [`Meta::simplifications`] lists where the simulation departs from its sources.
 
 #![doc = include_str!("about.md")]
@@ -44,14 +44,14 @@ mod client;
 mod conditions;
 mod figure;
 mod ghost;
-pub mod message;
+mod message;
 mod meta;
 mod properties;
 mod redlock;
-pub mod rules;
+mod rules;
 mod scenarios;
 mod service;
-pub mod state;
+mod state;
 mod storage;
 mod tour;
 mod view;

@@ -15,7 +15,7 @@ words! {
 }
 
 /// Maximum number of clients.
-pub const CLIENTS_MAX: usize = 8;
+pub(super) const CLIENTS_MAX: usize = 8;
 
 /// The owner of a lock: a client, and the number of the request by which it got it. A client that gets the lock again is another
 /// owner.

@@ -59,7 +59,7 @@ fn is(seen: &TourContext<'_>, id: NodeId, status: Status) -> bool {
 
 /// Returns whether a client believes that it holds the lock.
 fn has_lock(seen: &TourContext<'_>, id: NodeId) -> bool {
-    seen.node(id).is_some_and(|node| ["holder", "wrongly sure"].contains(&node.view.role))
+    seen.node(id).is_some_and(|node| ["holder", "wrongly sure"].contains(&&*node.view.role))
 }
 
 /// Returns whether the storage holds a value.

@@ -82,7 +82,7 @@ impl Lock {
             };
             let is_held = matches!(hold, Hold::Held { .. });
             if is_held || *hold != Hold::Free && view.rank == Rank::Plain {
-                view = NodeView { role, quorum: self.grants(hold, &nodes.say(lock)), ..view };
+                view = NodeView { role: role.into(), quorum: self.grants(hold, &nodes.say(lock)), ..view };
             }
             rows.push((lock, role, is_so, token_told, until_told));
         }
@@ -107,7 +107,7 @@ pub(super) fn track(nodes: &Nodes<Lock>, id: NodeId) -> Option<PhaseTrack> {
         Hold::Releasing { .. } => Some(3),
     };
     let current = Some(client.holds.iter().filter_map(phase).min()?);
-    Some(PhaseTrack { title: nodes.say(id), phases: &["acquire", "hold", "write", "release"], current })
+    Some(PhaseTrack::new(nodes.say(id), &["acquire", "hold", "write", "release"], current))
 }
 
 fn client_disk(requests: u32) -> Panel {

@@ -50,9 +50,9 @@ mod figure;
 mod ghost;
 mod meta;
 mod properties;
-pub mod rules;
+mod rules;
 mod scenarios;
-pub mod state;
+mod state;
 mod tour;
 mod view;
 

@@ -8,7 +8,7 @@ use playground_engine::toolkit::keys::Keys;
 use playground_engine::toolkit::shown::Shown;
 
 /// Orders of one client that may be open at a time.
-pub const OPEN_MAX: usize = 16;
+pub(super) const OPEN_MAX: usize = 16;
 
 timers! { Timer;
     /// When it fires, a client orders by itself.

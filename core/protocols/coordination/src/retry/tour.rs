@@ -75,7 +75,7 @@ fn has_ticket(node: &NodeFrame) -> bool {
 /// Returns whether a client has sent a request more than once.
 fn asks_again(node: &NodeFrame) -> bool {
     let is_second = |row: &Vec<Phrase>| row.get(1).is_some_and(|attempt| attempt.numbers()[0] > 1);
-    let has_second = |panel: &Panel| matches!(panel, Panel::Table { title: "Pending orders", rows, .. } if rows.iter().any(is_second));
+    let has_second = |panel: &Panel| matches!(panel, Panel::Table { title, rows, .. } if title == "Pending orders" && rows.iter().any(is_second));
     node.view.panels.iter().any(has_second)
 }
 

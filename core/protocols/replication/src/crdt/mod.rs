@@ -27,16 +27,16 @@
 
 mod annotations;
 mod anomalies;
-pub mod bits;
+mod bits;
 mod conditions;
 pub mod data;
 mod figure;
-pub mod message;
+mod message;
 mod meta;
-pub mod operation;
+mod operation;
 mod properties;
 mod replica;
-pub mod rules;
+mod rules;
 mod scenarios;
 mod tour;
 

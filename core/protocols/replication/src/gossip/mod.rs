@@ -29,14 +29,14 @@
 mod annotations;
 mod anomalies;
 mod conditions;
-pub mod message;
+mod message;
 mod meta;
 mod node;
 mod properties;
-pub mod rules;
+mod rules;
 mod scenarios;
 mod spread;
-pub mod state;
+mod state;
 mod theory;
 mod tour;
 

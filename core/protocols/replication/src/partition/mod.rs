@@ -41,7 +41,7 @@
 //!
 //! [`Meta::simplifications`] lists what is left out.
 //!
-//! [`state`] holds the nodes' state and [`writes`] a copy of the data; `server` finds sides and leaders, `writing` accepts and merges.
+//! `state` holds the nodes' state and [`writes`] a copy of the data; `server` finds sides and leaders, `writing` accepts and merges.
 
 #![doc = include_str!("about.md")]
 
@@ -50,13 +50,13 @@ mod anomalies;
 mod client;
 mod conditions;
 mod figure;
-pub mod message;
+mod message;
 mod meta;
 mod properties;
-pub mod rules;
+mod rules;
 mod scenarios;
 mod server;
-pub mod state;
+mod state;
 mod tour;
 mod view;
 pub mod writes;

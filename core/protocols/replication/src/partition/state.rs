@@ -8,7 +8,7 @@ use playground_engine::value::Value;
 use std::cmp::Reverse;
 
 /// Maximum number of clients.
-pub const CLIENTS_MAX: usize = 4;
+pub(super) const CLIENTS_MAX: usize = 4;
 
 timers! { Timer;
     /// When it fires, a server sends heartbeats, and counts those that it has missed.

@@ -61,7 +61,7 @@ pub(super) fn annotate(protocol: &PrimaryBackup, past: &Past<'_, PrimaryBackup>,
         None => (Some(2), ""),
     };
     frame.annotations.phases =
-        (view > 0).then(|| PhaseTrack { title: format!("view {view}{remark}"), phases: PHASES, current });
+        (view > 0).then(|| PhaseTrack::new(format!("view {view}{remark}"), PHASES, current));
 }
 
 impl PrimaryBackup {

@@ -8,7 +8,7 @@ use playground_engine::toolkit::client::ClientRules;
 use playground_engine::toolkit::servers::ServerSet;
 
 /// The clients' rules.
-pub static CLIENT: ClientRules =
+pub(super) static CLIENT: ClientRules =
     ClientRules::new("Budhiraja 1993", "Alsberg and Day 1976", "Liskov 2012 §4.1");
 
 /// All rules.

@@ -213,7 +213,7 @@ impl PrimaryBackup {
             None => 2,
         };
         let number = if current == 2 { monitor.book.in_force.number } else { monitor.book.number };
-        vec![PhaseTrack { title: format!("view {number}"), phases: PHASES, current: Some(current) }]
+        vec![PhaseTrack::new(format!("view {number}"), PHASES, Some(current))]
     }
 }
 

@@ -218,11 +218,11 @@ impl Quorum {
             let Part::Client(client) = part else { return None };
             let round = client.round.as_ref()?;
             let does = if matches!(round.wish.1, Call::Get { .. }) { "reads" } else { "writes" };
-            Some(PhaseTrack {
-                title: format!("{} {does}", nodes.say(id)),
-                phases: &["query", "propagate"],
-                current: Some(usize::from(round.stores)),
-            })
+            Some(PhaseTrack::new(
+                format!("{} {does}", nodes.say(id)),
+                &["query", "propagate"],
+                Some(usize::from(round.stores)),
+            ))
         };
         nodes.up().filter_map(track).filter(|_| self.versions == Versions::Abd).collect()
     }

@@ -330,8 +330,10 @@ impl<'a> Grid<'a> {
         for (line, phases) in self.run.phases.iter().enumerate() {
             for (index, phase) in phases.iter().enumerate().filter(|(_, it)| self.shows(it.from, it.until)) {
                 let ends = self.interval(phase.from, phase.until);
-                let heading =
-                    SpanKind::Heading(format!("{}: {}", phase.instance, phase.phase), phase.phase.into());
+                let heading = SpanKind::Heading(
+                    format!("{}: {}", phase.instance, phase.phase),
+                    phase.phase.to_string(),
+                );
                 spans.push(Span::new(heading, ends, PHASE_HEIGHT * (line as f64 + 0.5), PHASE_HEIGHT));
                 if self.run.phases.len() == 1 && index % 2 == 0 {
                     spans.push(Span::across(SpanKind::Shade(Color::Ink3, 0.06), ends, self.area));

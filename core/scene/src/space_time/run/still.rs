@@ -145,7 +145,7 @@ fn short_phases(grid: &Grid<'_>) -> impl Iterator<Item = Note> {
     grid.run.phases.iter().flatten().filter(|it| grid.shows(it.from, Some(it.from))).filter_map(|phase| {
         let (left, right) = grid.interval(phase.from, phase.until);
         let text = format!("Phase “{}” of {}", phase.phase, phase.instance);
-        (Font::SMALL.width(phase.phase) + HEADING_PADDING > right.min(grid.area.right()) - left)
+        (Font::SMALL.width(&phase.phase) + HEADING_PADDING > right.min(grid.area.right()) - left)
             .then_some(Note { step: phase.from, text, is_key: false, is_harmful: false })
     })
 }

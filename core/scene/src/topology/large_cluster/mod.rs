@@ -108,7 +108,7 @@ impl Cluster<'_> {
             let role = match node.status {
                 Status::Crashed => "crashed",
                 Status::Paused => "paused",
-                Status::Up => node.view.role,
+                Status::Up => &node.view.role,
             };
             counts.entry(role).or_insert((node, 0)).1 += 1;
         }
@@ -181,7 +181,7 @@ impl Cluster<'_> {
     /// Draws a server in the middle of its clients, with its name and, if there is room, its headline.
     fn hub(&self, node: &NodeFrame) -> Shape {
         let radius = self.positions.hub_radius;
-        let mut content = NodeCard::new(node.view.role);
+        let mut content = NodeCard::new(&*node.view.role);
         content.value = node
             .view
             .headline

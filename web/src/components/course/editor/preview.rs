@@ -123,7 +123,7 @@ fn task_html(task: &Task, language: Option<&str>) -> Html {
         Some(0) => "none".to_owned(),
         Some(count) => format!("at most {count}"),
     };
-    let allowed = protocols::find(&task.start.protocol).ok().map(|entry| allowed_actions(task, entry.meta));
+    let allowed = protocols::entry_of(&task.start).ok().map(|entry| allowed_actions(task, entry.meta));
     let variant = task.is_varied.then_some(" · an example variant");
     html! {
         <div class="preview-block">
@@ -141,7 +141,7 @@ fn task_html(task: &Task, language: Option<&str>) -> Html {
                     if let Some(solution) = &task.solution {
                         { format!("✓ reaches the goal at step {} with {}", grouped(solution.run.length),
                             counted(solution.faults as usize, "fault")) }
-                        <pre>{ solution.text.trim() }</pre>
+                        <pre translate="no">{ solution.text.trim() }</pre>
                     } else {
                         { "none, so the check cannot tell whether the task can be solved" }
                     }

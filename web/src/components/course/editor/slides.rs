@@ -76,7 +76,7 @@ fn StillPicture(props: &StillPictureProps) -> Html {
     let set_drawn = drawn.setter();
     use_effect_with(picture.is_none().then(|| props.clone()), move |wanted| {
         let timer = wanted.clone().and_then(|wanted| {
-            let mut session = protocols::find(&wanted.run.protocol).ok()?.begin(&wanted.run).ok()?;
+            let mut session = protocols::entry_of(&wanted.run).ok()?.begin(&wanted.run).ok()?;
             Some(Interval::new(0, move || {
                 if replay_slice(&mut session, wanted.run.length) {
                     let still = Survey::of(&mut session, None).still(&wanted.room);

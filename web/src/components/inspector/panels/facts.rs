@@ -9,7 +9,7 @@ use yew::prelude::*;
 /// Renders facts, and highlights those that differ from `previous`.
 pub(super) fn render(
     scene: &Scene,
-    title: &'static str,
+    title: &str,
     facts: &[view::Fact],
     previous: Option<&[view::Fact]>,
 ) -> Html {
@@ -17,10 +17,10 @@ pub(super) fn render(
         previous.map(|facts| facts.iter().find(|fact| fact.label == label).map_or(&EMPTY, |fact| &fact.value))
     };
     html! {
-        <Section {title}>
+        <Section title={title.to_owned()}>
             <dl class="facts">
                 for fact in facts {
-                    <Fact label={fact.label}>{ value(scene, &fact.value, previous_value(fact.label)) }</Fact>
+                    <Fact label={fact.label.clone()}>{ value(scene, &fact.value, previous_value(&fact.label)) }</Fact>
                 }
             </dl>
         </Section>

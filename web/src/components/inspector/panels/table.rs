@@ -6,14 +6,15 @@ use crate::ui::Section;
 use playground_engine::id::{MessageId, NodeId};
 use playground_engine::value::{Phrase, Say};
 use playground_engine::view::{Lead, OperationView};
+use std::borrow::Cow;
 use yew::prelude::*;
 
 /// The content of a table panel.
 pub(super) struct Table<'a> {
     /// The heading.
-    pub title: &'static str,
+    pub title: &'a str,
     /// The column headings.
-    pub columns: &'a [&'static str],
+    pub columns: &'a [Cow<'static, str>],
     /// The cells of each row. A row's first cell is its name: a peer, a key or an instance.
     pub rows: &'a [Vec<Phrase>],
     /// For each row, the event to jump to when the row's name is clicked. The slice may be empty.
@@ -50,13 +51,13 @@ pub(super) fn render(scene: &Scene, table: &Table<'_>, previous: Option<&[Vec<Ph
         }
     };
     html! {
-        <Section {title}>
-            <div class="scroll" tabindex="0" role="group" aria-label={title}>
+        <Section title={title.to_owned()}>
+            <div class="scroll" tabindex="0" role="group" aria-label={title.to_owned()}>
                 <table class="values">
                     <thead>
                         <tr>
                             for (heading, class) in columns.iter().zip(&classes) {
-                                <th scope="col" class={*class}>{ *heading }</th>
+                                <th scope="col" class={*class}>{ &**heading }</th>
                             }
                         </tr>
                     </thead>
@@ -74,7 +75,7 @@ fn row_heading(scene: &Scene, name: &Phrase, onclick: Option<Callback<MouseEvent
     html! {
         <th scope="row">
             if let Some(onclick) = onclick {
-                <button class="name" type="button" {onclick}>{ name.say(scene.frame.roster()) }</button>
+                <button class="name" type="button" translate="no" {onclick}>{ name.say(scene.frame.roster()) }</button>
             } else {
                 { value(scene, name, None) }
             }

@@ -89,6 +89,7 @@ fn row(state: &LessonState, page: usize, dispatcher: &Dispatcher) -> Option<Html
             },
         ),
         Next::Task(task) if done.passed.is_some() => (&task.question, "✓ Solved"),
+        Next::Task(task) if done.is_from_older_revision => (&task.question, "Not graded"),
         Next::Task(task) if done.outdated.is_some() => (&task.question, "Solve again"),
         Next::Task(task) => (&task.question, if is_missing { "No answer" } else { "Unsolved" }),
         _ => return None,

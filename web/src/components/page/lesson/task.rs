@@ -9,7 +9,7 @@ use crate::components::prose::lesson_line;
 use crate::playback::lesson::{LessonState, Mode};
 use crate::state::{Action, Dispatcher, GuideAction, LessonAction, RunState};
 use crate::ui::{Menu, menu_item};
-use playground_course::lesson::{ActionKind, GoalStatus, Grade, Task, count_faults};
+use playground_course::lesson::{ActionKind, GoalStatus, Grade, Problem, Task, count_faults};
 use playground_scene::words::{capitalised, counted};
 use yew::prelude::*;
 
@@ -113,7 +113,7 @@ pub(super) fn task_rules(run: &RunState, dispatcher: &Dispatcher) -> Html {
             }
             <p><b>{ "You may " }</b>{ allowed_actions(task, run.entry.meta) }{ "." }</p>
             if let Some(solution) = task.solution.as_ref().filter(|_| state.mode == Mode::Solution) {
-                <pre>{ solution.text.trim() }</pre>
+                <pre translate="no">{ solution.text.trim() }</pre>
                 <div class="button-row">{ button(dispatcher, "Return to my attempt", GuideAction::Back) }</div>
             } else if state.mode == Mode::HandedIn {
                 <p>{ "This run comes from the link. Your own progress in the lesson is unchanged." }</p>
@@ -225,6 +225,7 @@ fn status(grade: &Grade) -> String {
         GoalStatus::NotReached => {
             format!("Goal not reached yet. {}{problems}", grade.missing.as_deref().unwrap_or_default())
         }
+        GoalStatus::Unknown if grade.problems == [Problem::OlderRevision] => format!("Not graded.{problems}"),
         GoalStatus::Unknown => format!("The run does not pass.{problems}"),
     }
 }

@@ -30,7 +30,7 @@ pub fn MeasuresTool() -> Html {
     let key = (run.playing.then(|| (dom::wall_ms() / INTERVAL_MS) as u64), (!run.playing).then(&link));
     // The run for which the user has chosen a step to count messages from, and that step.
     let chosen = use_state(|| None::<(u32, u64)>);
-    let since = chosen.filter(|(id, _)| *id == run.id).map_or(run.opens_at, |(_, step)| step);
+    let since = chosen.filter(|(id, _)| *id == run.id).map_or(run.measured_from, |(_, step)| step);
     let (run_id, set_chosen) = (run.id, chosen.setter());
     let on_since = Callback::from(move |step| set_chosen.set(Some((run_id, step))));
     let task = use_task_for::<Measure, _, _>(run.id, Some((key, since)), move |_| (link(), since));

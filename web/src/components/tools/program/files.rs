@@ -9,7 +9,7 @@ use crate::state::{Dispatcher, Drafts, Notice, NoticeAction, use_dispatcher};
 use crate::ui::file::{TextFileButton, file_stem, save_text};
 use crate::ui::storage::Storage;
 use crate::ui::{Button, Menu, menu_item};
-use playground_program::{ProgramSource, SOURCE_BYTES_MAX, TEMPLATES, spec};
+use playground_program::{SOURCE_BYTES_MAX, TEMPLATES, spec};
 use playground_scene::words::counted;
 use std::rc::Rc;
 use yew::platform::spawn_local;
@@ -32,7 +32,7 @@ const PROGRAMS: DraftKind = DraftKind {
 fn systems() -> impl Iterator<Item = (&'static str, &'static str)> {
     Listing::all()
         .iter()
-        .filter_map(|listing| Some((&*protocols::PROGRAMS.source(listing.slug)?.text, "A built-in system")))
+        .filter_map(|listing| Some((protocols::PROGRAMS.source(listing.slug)?.text(), "A built-in system")))
 }
 
 /// Returns the kind of a lab's drafts, or of those outside any lab.
@@ -46,11 +46,11 @@ pub(super) fn draft_kind(lab: Option<&LabState>) -> DraftKind {
     })
 }
 
-/// Registers the drafts in browser storage with `ProgramSource`, so that links that identify a program only by its hash can be opened.
+/// Registers the drafts in browser storage, so that links that identify a program only by its hash can be opened.
 pub fn add_stored_sources() {
     let drafts = [Drafts::stored(&PROGRAMS.text_key), Storage::Local.get(&PROGRAMS.text_key)];
     for text in drafts.iter().flatten().chain(&Storage::Session.get(WITH_SPECS_KEY)) {
-        ProgramSource::add(text);
+        protocols::PROGRAMS.add_user_source(text);
     }
 }
 
@@ -81,8 +81,9 @@ pub(super) fn FileButtons() -> Html {
         move |read: Result<String, String>| match read {
             Ok(text) => {
                 // A link without room for its source may name this file's source, with its specs.
-                let with_specs = ProgramSource::add(&text)
-                    .map(|own| spec::split(&own.text))
+                let with_specs = protocols::PROGRAMS
+                    .add_user_source(&text)
+                    .map(|own| spec::split(own.text()))
                     .filter(|(_, specs)| !specs.is_empty());
                 let text = with_specs.map_or(text, |(program, _)| program.into());
                 on_change.emit(DraftAction::Open(text));

@@ -100,9 +100,9 @@ pub(super) fn use_stage_tests(state: Option<LabState>, text: Rc<str>) -> Option<
         let Some(lab) = lab else { return };
         let source = latest.borrow().to_string();
         let stages = only.map_or(&lab.stages[..], |index| &lab.stages[index..=index]).to_vec();
-        // A failure names its source only by a hash.
+        // The link of a failure may have no room for the source.
         for stage in &stages {
-            ProgramSource::add(&spec::apply(&source, &stage.specs));
+            crate::protocols::PROGRAMS.add_user_source(&spec::apply(&source, &stage.specs));
         }
         own_task.start(Request { source, stages, seed: Recipe::new("").seed });
     });

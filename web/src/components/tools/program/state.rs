@@ -81,7 +81,7 @@ impl EditBase {
             Some(state) => state.covers(slug),
             None => PROGRAMS
                 .source(slug)
-                .is_some_and(|open| !self.is_replaced || title_of(&open.text) == title_of(draft)),
+                .is_some_and(|open| !self.is_replaced || title_of(open.text()) == title_of(draft)),
         }
     }
 
@@ -127,7 +127,7 @@ impl EditBase {
 /// Returns the protocol slug for the source `draft`. If it equals the source of the program `open`, returns `open`,
 /// so that a built-in program keeps its name until it is edited.
 fn slug_of(draft: &str, open: &str) -> String {
-    let is_unchanged = PROGRAMS.source(open).is_some_and(|source| source.text == draft.trim_end());
+    let is_unchanged = PROGRAMS.source(open).is_some_and(|source| source.text() == draft.trim_end());
     if is_unchanged { open.into() } else { ProgramSource::slug_of(draft) }
 }
 
@@ -182,7 +182,7 @@ pub fn ProgramProvider(ProgramProviderProps { lab, next_lab, children }: &Progra
         None if is_tool_open && location::fragment() != EDITOR => {
             dispatcher.send_background(LayoutAction::ToggleTool(Tool::Program))
         }
-        Some(open) if !specs_of(slug).is_empty() => _ = Storage::Session.set(WITH_SPECS_KEY, &open.text),
+        Some(open) if !specs_of(slug).is_empty() => _ = Storage::Session.set(WITH_SPECS_KEY, open.text()),
         _ => {}
     });
     let latest = use_latest((draft.clone(), base.clone()));
@@ -240,10 +240,10 @@ fn use_replay(
     use_effect_with((is_open, run.id), move |_| own_base.borrow_mut().forget_built_in());
     use_effect_with(key.clone(), move |_| {
         let open = PROGRAMS.source(run.entry.meta.slug).filter(|_| is_open);
-        let other = open.filter(|source| !base.borrow_mut().follow(&source.slug));
+        let other = open.filter(|source| !base.borrow_mut().follow(source.slug()));
         let is_due = is_open && !state.is_current;
         if let Some(source) = other.filter(|_| is_due) {
-            draft.dispatch(DraftAction::Show(spec::split(&source.text).0.into()));
+            draft.dispatch(DraftAction::Show(spec::split(source.text()).0.into()));
         }
         let play = move || {
             let edit = Edit {
@@ -256,7 +256,8 @@ fn use_replay(
             } else {
                 RunAction::OpenFragment
             };
-            ProgramSource::add(&edit.source);
+            // The link of the played run may have no room for the source.
+            PROGRAMS.add_user_source(&edit.source);
             state.play.take_worker_of(&state.test);
             state.play.refresh_then(edit, move |result| {
                 let Some(Ok(played)) = result.as_deref().ok().filter(|_| latest.borrow().0 == key) else {
@@ -287,7 +288,7 @@ fn use_test(
         params: params.collect(),
         node_numbers: run.recipe.node_numbers.clone(),
         names: run.recipe.names.clone(),
-        ..Recipe::new(&slug)
+        ..Recipe::of(run.entry.meta)
     });
     let layout = use_layout();
     let is_open = use_latest(layout.shows(Tool::Program));

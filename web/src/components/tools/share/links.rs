@@ -41,7 +41,7 @@ pub(super) fn LinkTab() -> Html {
 #[component]
 pub(super) fn LongProgram() -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());
-    let source = ProgramSource::find(run.entry.meta.slug).map_or("", |source| &source.text);
+    let source = run.entry.meta.source.map_or("", ProgramSource::text);
     html! {
         <>
             <p>{ "This program is too long for a link. Send its file too: the link works once that has been opened in the editor." }</p>

@@ -55,7 +55,7 @@ impl Controller {
             tour::record_visit();
         }
         let run = self.player.run();
-        let start = if run.is_live() { run.recipe.start() } else { Recipe::new(run.entry.meta.slug) };
+        let start = if run.is_live() { run.recipe.start() } else { Recipe::of(run.entry.meta) };
         let recipe = start.with_params_of(settings);
         self.open(Run::open(&recipe, None).map(Run::into_live));
         if !self.is_embedded {

@@ -51,7 +51,7 @@ impl Task for CheckHistory {
             let check = Check::start(catalogue, Request { source, steps_max: STEPS_MAX })?;
             return Ok(Self { check: Ok(check), session: None });
         };
-        let session = catalogue.find(&recipe.protocol).and_then(|entry| entry.open(&recipe));
+        let session = catalogue.entry_of(&recipe).and_then(|entry| entry.open(&recipe));
         let session = session.map_err(Error::Run)?;
         let check =
             Check::new(Input::of_session(&session), STEPS_MAX).map_err(|misfit| (session.history(), misfit));

@@ -90,7 +90,7 @@ fn a_long_history_is_drawn_about_what_went_wrong() {
 #[test]
 fn a_run_without_clients_has_nothing_to_check() {
     let entry = protocols::first();
-    let recipe = Recipe { length: 50, ..Recipe::new(entry.meta.slug) };
+    let recipe = Recipe { length: 50, ..Recipe::of(entry.meta) };
     let Ok(checked) = run(recipe) else { panic!("the link opens") };
     assert_eq!(
         (checked.standing, checked.verdict.as_str()),

@@ -49,8 +49,8 @@ fn shown<'a>(resolver: &'a Resolver<'_>) -> Vec<Shown<'a>> {
             _ => &[],
         });
         for fact in facts.chain(&view.headline) {
-            let nested = nested::paths(fact.label, &fact.value, resolver.roster());
-            for (label, value) in [(fact.label.to_owned(), &fact.value)].into_iter().chain(nested) {
+            let nested = nested::paths(&fact.label, &fact.value, resolver.roster());
+            for (label, value) in [(fact.label.to_string(), &fact.value)].into_iter().chain(nested) {
                 match all.iter_mut().find(|own| own.label == label) {
                     Some(own) => own.nodes.push(name),
                     None => all.push(Shown { label, value, nodes: vec![name] }),

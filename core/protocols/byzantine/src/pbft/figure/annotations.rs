@@ -155,7 +155,7 @@ impl Round<'_> {
             let reached = Part::of_view(view).into_iter().rposition(|part| self.has_reached(part));
             (PHASES, reached.map_or(usize::from(self.is_carried_over(view)), |index| index + 1))
         };
-        Some(PhaseTrack { title, phases, current: Some(current) })
+        Some(PhaseTrack::new(title, phases, Some(current)))
     }
 }
 

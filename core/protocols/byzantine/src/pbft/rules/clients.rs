@@ -44,7 +44,7 @@ rules! { list CLIENTS;
 }
 
 /// Rules that clients of PBFT share with those of other protocols.
-pub static CLIENT: ClientRules = ClientRules {
+pub(crate) static CLIENT: ClientRules = ClientRules {
     starts: CLIENT_STARTS,
     request: REQUEST,
     queue: QUEUE,

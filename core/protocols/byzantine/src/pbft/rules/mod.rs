@@ -6,12 +6,12 @@ mod lies;
 mod normal;
 mod recovery;
 
-pub use clients::*;
-pub use lies::*;
-pub use normal::*;
-pub use recovery::*;
+pub(super) use clients::*;
+pub(super) use lies::*;
+pub(super) use normal::*;
+pub(super) use recovery::*;
 
 use playground_engine::rule::Wording;
 
 /// All rules, for the protocol's description.
-pub const ALL: &[&[&Wording]] = &[NORMAL, RECOVERY, CLIENTS, LIES];
+pub(super) const ALL: &[&[&Wording]] = &[NORMAL, RECOVERY, CLIENTS, LIES];

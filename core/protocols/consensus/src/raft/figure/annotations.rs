@@ -43,17 +43,12 @@ impl Cluster<'_> {
             let is_confirmed = leader.is_some_and(|(_, s)| s.config.has_majority(copies(s, index)));
             let is_committed = index <= self.committed_in(&holder.disk).max(holder.commit_index);
             let current = Some(if is_committed { 2 } else { usize::from(is_confirmed) });
-            return Some(PhaseTrack {
-                title: format!("index {index}, term {term}"),
-                phases: ENTRY_PHASES,
-                current,
-            });
+            return Some(PhaseTrack::new(format!("index {index}, term {term}"), ENTRY_PHASES, current));
         }
         let term = Term(self.past.subject.number("term")?);
         let stands = |s: &Server| matches!(s.role, Role::Candidate(_)) && s.disk.current_term == term;
         let is_led = self.leader_of(term).is_some();
-        let track =
-            PhaseTrack { title: format!("term {term}"), phases: TERM_PHASES, current: Some(is_led.into()) };
+        let track = PhaseTrack::new(format!("term {term}"), TERM_PHASES, Some(is_led.into()));
         // An election that has been won is over, even if the winner has crashed and a loser is still a candidate.
         let is_open = self.past.ghost.leader_of(term).is_none() && self.running().any(|(_, s)| stands(s));
         (is_led || is_open).then_some(track)

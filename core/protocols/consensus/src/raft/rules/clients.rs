@@ -85,4 +85,4 @@ rules! { list CLIENTS;
 }
 
 /// The rules of clients.
-pub static CLIENT: ClientRules = ClientRules::new("Raft §8", "Raft §8", "Raft thesis §6.3");
+pub(crate) static CLIENT: ClientRules = ClientRules::new("Raft §8", "Raft §8", "Raft thesis §6.3");

@@ -9,13 +9,13 @@ mod members;
 mod replication;
 mod snapshots;
 
-pub use clients::*;
-pub use elections::*;
-pub use members::*;
-pub use replication::*;
-pub use snapshots::*;
+pub(super) use clients::*;
+pub(super) use elections::*;
+pub(super) use members::*;
+pub(super) use replication::*;
+pub(super) use snapshots::*;
 
 use playground_engine::rule::Wording;
 
 /// All rules, for the protocol's description.
-pub const ALL: &[&[&Wording]] = &[ELECTIONS, REPLICATION, SNAPSHOTS, MEMBERS, CLIENTS, &CLIENT.all()];
+pub(super) const ALL: &[&[&Wording]] = &[ELECTIONS, REPLICATION, SNAPSHOTS, MEMBERS, CLIENTS, &CLIENT.all()];

@@ -56,7 +56,7 @@ fn phases(quorum: &Quorum, past: &Past<'_, Quorum>, round: &PastRound) -> PhaseT
         (false, _) => ("write", &["query", "write", "returned"]),
     };
     let current = Some(usize::from(round.stores) + usize::from(round.has_returned));
-    PhaseTrack { title: format!("{}’s {operation}", past.name(round.client)), phases, current }
+    PhaseTrack::new(format!("{}’s {operation}", past.name(round.client)), phases, current)
 }
 
 /// Returns a client's status text: its pending operation (`writing 7…`), or else its last result (`wrote 7`).

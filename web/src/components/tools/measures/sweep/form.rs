@@ -116,7 +116,7 @@ mod tests {
         for entry in registry::catalogue() {
             for spec in entry.meta.params {
                 let (Variation { current, values, .. }, (min, max)) =
-                    (Variation::new(spec, &Recipe::new(entry.meta.slug)), spec.bounds());
+                    (Variation::new(spec, &Recipe::of(entry.meta)), spec.bounds());
                 let is_valid = |value: &u64| *value != current && (min..=max).contains(value);
                 assert!(!values.is_empty() && values.iter().all(is_valid), "{} {}", entry.meta.slug, spec.id);
             }

@@ -8,12 +8,12 @@ use playground_core::registry::Entry;
 use playground_core::session::Session;
 use playground_core::view::Lens;
 
-/// The number of random commands on a detour. The session may refuse some.
+/// The number of random commands on a departure. The session may refuse some.
 const COMMANDS: usize = 4;
 /// The number of steps after each command.
 const STEPS: usize = 8;
 
-/// Returns the first contradiction on each of two detours from the scenario's `recipe`, with the link that shows the contradiction.
+/// Returns the first contradiction on each of two departures from the scenario's `recipe`, with the link that shows the contradiction.
 pub(super) fn check(entry: &Entry, recipe: &Recipe, name: &str) -> Vec<String> {
     let mut chance =
         Chance::new(name.bytes().fold(1, |seed: u64, byte| seed.wrapping_mul(31) ^ u64::from(byte)));
@@ -49,7 +49,7 @@ fn with_other_parameter(entry: &Entry, recipe: &Recipe, chance: &mut Chance) -> 
         params,
         node_numbers: recipe.node_numbers.clone(),
         seed: chance.below(1_000),
-        ..Recipe::new(entry.meta.slug)
+        ..Recipe::of(entry.meta)
     }
 }
 
