@@ -4,6 +4,7 @@
 
 import { STALL_S, download, downloadModule, forgetImport, importScript, watchSilence } from "./download.js";
 import { isWorkKept, keepWork, storeSite } from "./keep.js";
+import { allowTranslation } from "./translation.js";
 
 /**
  * The JavaScript that wasm-bindgen generates for a module.
@@ -487,6 +488,7 @@ function recordSlideMessage(event) {
 Object.assign(globalThis, { playgroundLoader });
 addEventListener("message", recordSlideMessage);
 connectPanicPanel();
+allowTranslation();
 find("#run", HTMLButtonElement).addEventListener("click", loadPage, { once: true });
 // A failed download of the first screen does not keep the page from opening.
 showFirstScreen().catch(() => undefined);

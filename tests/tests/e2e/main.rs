@@ -65,5 +65,6 @@ mod time;
 mod tools;
 mod tour;
 mod transactions;
+mod translation;
 mod truth;
 mod whole;

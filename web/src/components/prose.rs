@@ -60,7 +60,7 @@ fn part_html(part: &Prose, base: Option<&str>) -> Html {
         // The lesson's title is the only heading of level 1.
         Tag::Heading(level) => html! { <@{format!("h{}", (*level).clamp(2, 6))}>{ content() }</@> },
         Tag::Quote => html! { <blockquote>{ content() }</blockquote> },
-        Tag::CodeBlock => html! { <pre><code>{ content() }</code></pre> },
+        Tag::CodeBlock => html! { <pre translate="no"><code>{ content() }</code></pre> },
         Tag::Exercise(kind) => html! { <div><ExerciseBlock kind={*kind} text={part.plain_text()} /></div> },
         Tag::List(None) => html! { <ul>{ content() }</ul> },
         Tag::List(Some(first)) => html! { <ol start={first.to_string()}>{ content() }</ol> },
@@ -75,7 +75,7 @@ fn part_html(part: &Prose, base: Option<&str>) -> Html {
         Tag::Strong => html! { <strong>{ content() }</strong> },
         Tag::Struck => html! { <s>{ content() }</s> },
         Tag::Math(name, attributes) => math_html(name, attributes, content()),
-        Tag::Code => html! { <code>{ content() }</code> },
+        Tag::Code => html! { <code translate="no">{ content() }</code> },
         Tag::Link(address) => match resolve(address, base) {
             Some(href) => html! { <ProseLink {href}>{ content() }</ProseLink> },
             None => content(),
@@ -128,7 +128,7 @@ fn ExerciseBlock(ExerciseBlockProps { kind, text }: &ExerciseBlockProps) -> Html
     if use_context::<Dispatcher>().is_some() {
         html! { <Lazy<ExerciseFigure> kind={*kind} {text} /> }
     } else {
-        html! { <pre><code>{ text }</code></pre> }
+        html! { <pre translate="no"><code>{ text }</code></pre> }
     }
 }
 

@@ -20,7 +20,7 @@ pub fn magnified(picture: &Picture, zoom: f64) -> Html {
     let height = px(picture.height * zoom);
     let view_box = format!("0 0 {} {}", px(picture.width), px(picture.height));
     html! {
-        <svg class="shapes" {width} {height} viewBox={view_box} stroke-linejoin="round">
+        <svg class="shapes" translate="no" {width} {height} viewBox={view_box} stroke-linejoin="round">
             { for picture.shapes.iter().map(by_parts) }
         </svg>
     }

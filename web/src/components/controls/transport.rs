@@ -159,7 +159,7 @@ fn Clock(ClockProps { painter }: &ClockProps) -> Html {
         let guard = painter.register(paint);
         move || drop(guard)
     });
-    html! { <span ref={node} class="when" id="when">{ format_time(painter.now_us()) }</span> }
+    html! { <span ref={node} class="when" id="when" translate="no">{ format_time(painter.now_us()) }</span> }
 }
 
 /// Formats a time without the digits that change too fast to be read.

@@ -52,14 +52,14 @@ fn test_html(stage: &Stage) -> Html {
     html! {
         <>
             <p>{ parts.join(" ") }{ ", with these settings:" }</p>
-            <pre class="specs">{ settings }</pre>
+            <pre translate="no" class="specs">{ settings }</pre>
             if !stage.script.trim().is_empty() {
                 <p>{ script_lead(stage) }</p>
-                <pre class="specs">{ stage.script.trim() }</pre>
+                <pre translate="no" class="specs">{ stage.script.trim() }</pre>
             }
             if !specs.is_empty() {
                 <p>{ "These specs apply too:" }</p>
-                <pre class="specs">{ specs }</pre>
+                <pre translate="no" class="specs">{ specs }</pre>
             }
         </>
     }

@@ -35,7 +35,7 @@ pub fn ExerciseFigure(ExerciseFigureProps { kind, text, is_practice }: &Exercise
         Err(error) => {
             return html! {
                 <div class="exercise-figure">
-                    <pre class="exercise-source" tabindex="0">{ text.trim_end() }</pre>
+                    <pre translate="no" class="exercise-source" tabindex="0">{ text.trim_end() }</pre>
                     <p class="exercise-error" role="alert">{ format!("This exercise can’t be read: {error}.") }</p>
                     <div class="button-row">{ edit_link }</div>
                 </div>

@@ -195,7 +195,7 @@ fn notation(kind: Kind) -> Html {
             <h2>{ "You can retype it in this notation" }</h2>
             <dl>
                 for (lines, meaning) in kind.forms() {
-                    <dt><pre>{ *lines }</pre></dt>
+                    <dt><pre translate="no">{ *lines }</pre></dt>
                     <dd>{ *meaning }</dd>
                 }
             </dl>
@@ -210,7 +210,7 @@ fn error_message(error: &ReadError, text: &str) -> Html {
         <div class="exercise-error">
             <p role="status">{ format!("Line {}, column {}: {}.", error.line, error.column, error.text) }</p>
             if !(before.is_empty() && after.is_empty()) {
-                <pre aria-hidden="true">{ &before }{ &after }{ format!("\n{}^", " ".repeat(before.chars().count())) }</pre>
+                <pre translate="no" aria-hidden="true">{ &before }{ &after }{ format!("\n{}^", " ".repeat(before.chars().count())) }</pre>
             }
         </div>
     }

@@ -9,7 +9,7 @@ use yew::prelude::*;
 pub(super) fn linked_sentence(sentence: &Sentence, dispatcher: &Dispatcher) -> Html {
     let link = |selection, text: String| {
         let onclick = dispatcher.callback(LayoutAction::Select(selection));
-        html! { <button class="name" type="button" {onclick}>{ text }</button> }
+        html! { <button class="name" type="button" translate="no" {onclick}>{ text }</button> }
     };
     let spans = sentence.0.iter().map(|span| match span {
         Span::Text(text) => Html::from(text.clone()),

@@ -59,6 +59,7 @@ pub fn LargeCluster(LargeClusterProps { scene, zoom }: &LargeClusterProps) -> Ht
             <div class="stage-figure" ref={root}>
                 <svg
                     class="stage-svg"
+                    translate="no"
                     viewBox={format!("0 0 {} {}", px(width), px(height))}
                     stroke-linejoin="round"
                     role="img"

@@ -160,7 +160,7 @@ fn sentence_part(scene: &Scene, span: &Span) -> Html {
         Span::Message(id) => (id.to_string(), Selection::Message(*id)),
     };
     let onclick = scene.dispatcher.callback(LayoutAction::Select(selection));
-    html! { <button type="button" class="why-link" {onclick}>{ text }</button> }
+    html! { <button type="button" class="why-link" translate="no" {onclick}>{ text }</button> }
 }
 
 #[cfg(test)]

@@ -138,5 +138,5 @@ fn json(title: &'static str, json: &str) -> Html {
 }
 
 fn block(title: &'static str, text: &str) -> Html {
-    html! { <Section {title}><pre class="recording-text">{ text }</pre></Section> }
+    html! { <Section {title}><pre translate="no" class="recording-text">{ text }</pre></Section> }
 }

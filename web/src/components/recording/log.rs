@@ -103,7 +103,7 @@ fn line(handle: &ViewerHandle, index: usize, current: Option<usize>) -> Html {
     html! {
         <li key={index} {class}>
             { for label.map(|label| handle.button("name", &label, Action::ShowLine(index))) }
-            <pre>{ start }{ remark }</pre>
+            <pre translate="no">{ start }{ remark }</pre>
         </li>
     }
 }

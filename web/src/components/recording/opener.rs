@@ -20,7 +20,7 @@ pub(super) fn welcome(loader: &Loader) -> Html {
             <p>{ "See each message, fault and line of standard error, go to the evidence of a failure, and follow a value from node to node." }</p>
             { opener(loader) }
             <p>{ "This command tests a Maelstrom node in any language, and writes a recording:" }</p>
-            <pre class="recording-text">{ COMMAND }</pre>
+            <pre translate="no" class="recording-text">{ COMMAND }</pre>
             { manual::link_row(&[manual::MAELSTROM]) }
         </main>
     }

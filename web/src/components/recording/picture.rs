@@ -176,7 +176,7 @@ fn Stage(handle: &ViewerHandle) -> Html {
         <div class="stage">
             <div ref={node} class="stage-figure">
                 if let Some(((width, height), shapes)) = size.zip(shapes) {
-                    <svg class="stage-svg" viewBox={format!("0 0 {} {}", px(width), px(height))} width={px(width)} height={px(height)} stroke-linejoin="round" role="group"
+                    <svg class="stage-svg" translate="no" viewBox={format!("0 0 {} {}", px(width), px(height))} width={px(width)} height={px(height)} stroke-linejoin="round" role="group"
                         aria-label={label} {onclick} {onkeydown}>
                         { for shapes.into_iter().map(paint::memoised) }
                     </svg>

@@ -57,7 +57,7 @@ pub(super) fn verdict(handle: &ViewerHandle) -> Html {
             <Section title="Source">
                 <p class="fine">{ &opened.name }</p>
                 if !recording.setup.command.is_empty() {
-                    <pre class="recording-text">{ prose(&recording.setup.command) }</pre>
+                    <pre translate="no" class="recording-text">{ prose(&recording.setup.command) }</pre>
                 }
                 if let Some(seed) = recording.setup.seed {
                     <p class="fine">{ format!("Seed {seed} repeats the plan, and in virtual time also the run.") }</p>

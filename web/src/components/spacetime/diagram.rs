@@ -84,7 +84,7 @@ pub(super) fn Diagram(DiagramProps { scene, excerpt, width, figure_ref }: &Diagr
     let (view_box, bottom) = (format!("0 0 {} {height}", px(*width)), px(diagram.area.y + diagram.area.h));
     html! {
         <div class="spacetime-figure" ref={figure_ref}>
-            <svg width={px(*width)} {height} viewBox={view_box} role="img" aria-label={excerpt.label()}>
+            <svg translate="no" width={px(*width)} {height} viewBox={view_box} role="img" aria-label={excerpt.label()}>
                 { backdrop }
                 { messages }
                 <svg class="spacetime-future" ref={future}>

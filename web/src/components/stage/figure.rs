@@ -38,6 +38,7 @@ pub(super) fn draw_figure(view: &View<'_>, underlay: Option<Shape>, stroke: Opti
             width={px(geometry.w * geometry.zoom)}
             height={px(geometry.h * geometry.zoom)}
             stroke-linejoin="round"
+            translate="no"
             role="group"
             aria-label={describe(view.meta, view.frame)}
         >

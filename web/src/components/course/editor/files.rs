@@ -88,7 +88,7 @@ pub(super) fn FileBar(FileBarProps { draft, passed, is_current, on_homework }: &
             <Checkbox label="Keep hints and explanations in the students’ copy" checked={*keeps_help} on_change={on_keep_help} />
             <p class="fine">
                 { "Put the students’ copy on the site beside this page, and give them the link " }
-                <code class="editor-link">{ format!("{}?lesson={}-students.md", location::base_url(), file_stem(title, "lesson")) }</code>
+                <code translate="no" class="editor-link">{ format!("{}?lesson={}-students.md", location::base_url(), file_stem(title, "lesson")) }</code>
                 { ". Without a site, send them the HTML file." }
             </p>
             if !draft.is_stored {

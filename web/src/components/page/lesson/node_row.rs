@@ -18,7 +18,7 @@ pub(in crate::components::page) fn NodeRow() -> Html {
         let selection = if is_selected { Selection::Nothing } else { Selection::Node(node.id) };
         let card = node.card.as_deref();
         html! {
-            <button type="button" class="button" aria-pressed={is_selected.to_string()}
+            <button type="button" class="button" translate="no" aria-pressed={is_selected.to_string()}
                 onclick={scene.dispatcher.callback(LayoutAction::Select(selection))}>
                 { node_name::title(&node.name, card.map_or("", |card| card.nickname.as_str())) }
                 if node.status == Status::Crashed {

@@ -50,7 +50,7 @@ pub(super) fn use_module_dialog(loader: Loader, is_viewer_shown: bool) -> Html {
             <Dialog title="Test a Go program" {on_close}>
                 <ToolPanel id="module-test" class="module-test" label="The module and its test">
                     <p>{ "Build your Maelstrom node, unchanged, as a WebAssembly module:" }</p>
-                    <pre class="recording-text">{ BUILD_COMMAND }</pre>
+                    <pre translate="no" class="recording-text">{ BUILD_COMMAND }</pre>
                     { file_chooser(&tester) }
                     { test_form(&tester) }
                     <div id={STATUS_ID} class="module-status" role="status">{ status(&tester) }</div>

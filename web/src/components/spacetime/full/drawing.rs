@@ -67,7 +67,7 @@ pub(super) fn Drawing(&DrawingProps { size, stamps, is_to_scale }: &DrawingProps
     let (width, height) = (px(size.0), px(page.backdrop.height));
     html! {
         <>
-            <svg class="full-svg" viewBox={format!("0 0 {width} {height}")} {width} {height} aria-hidden="true">
+            <svg class="full-svg" translate="no" viewBox={format!("0 0 {width} {height}")} {width} {height} aria-hidden="true">
                 { backdrop.clone() }
                 <g>{ for messages }</g>
                 <g>{ for events }</g>

@@ -57,7 +57,7 @@ pub(super) fn run_buttons(recipe: &Recipe, dispatcher: &Dispatcher, more_buttons
 
 /// Renders `text`, written in the run language, as a preformatted block.
 pub(super) fn run_text(text: &str) -> Html {
-    html! { <pre tabindex="0" role="group" aria-label="The run as text">{ text.trim() }</pre> }
+    html! { <pre translate="no" tabindex="0" role="group" aria-label="The run as text">{ text.trim() }</pre> }
 }
 
 /// Renders a warning if the open run is neither the run that the search was started for (`subject`) nor one of the runs in `answers`.

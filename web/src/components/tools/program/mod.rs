@@ -100,7 +100,7 @@ fn ProgramPanel() -> Html {
                     { step_log(handler, &run, &dispatcher) }
                 }
                 if stages.is_none() && !specs.is_empty() {
-                    <Fold title="A lab’s specs apply to this run and to your edits"><pre class="specs">{ specs.trim() }</pre></Fold>
+                    <Fold title="A lab’s specs apply to this run and to your edits"><pre translate="no" class="specs">{ specs.trim() }</pre></Fold>
                 }
                 if layout.selection != Selection::Nothing && shows_run {
                     <SelectionDetails />

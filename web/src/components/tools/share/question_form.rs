@@ -185,7 +185,7 @@ fn condition_list(anomalies: &[AnomalySpec]) -> Html {
             <summary>{ "List of conditions" }</summary>
             <ul>
                 for (example, meaning) in anomalies.chain(CONDITIONS) {
-                    <li><code>{ example }</code>{ format!(": {meaning}") }</li>
+                    <li><code translate="no">{ example }</code>{ format!(": {meaning}") }</li>
                 }
             </ul>
             <p class="fine">{ "Use the names of this system’s nodes, roles and messages. Join conditions with “and”." }</p>

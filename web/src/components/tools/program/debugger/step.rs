@@ -10,7 +10,7 @@ const SENT_MAX: usize = 8;
 
 /// Renders a step's input, the code that it ran, and what it sent and logged. `head` is the last step that the run has taken.
 pub(super) fn step_facts(step: &TracedStep, head: u64, go_to: &Callback<Origin>) -> Html {
-    let code = |text: &String| html! { <code>{ text }</code> };
+    let code = |text: &String| html! { <code translate="no">{ text }</code> };
     let at_line = |line: Option<u32>| {
         line.map(
             |line| html! { <>{ ", " }{ link(format!("line {line}"), step.origin(Some(line)), go_to) }</> },
@@ -120,10 +120,10 @@ fn field_item(trace: &Trace, node: usize, field: usize, step: u64, go_to: &Callb
             <button type="button" class={classes!("item", "debug-field", replaced.map(|_| "is-changed"))} onclick={on_go(origin, go_to)}>
                 <span><b>{ name }</b>{ is_durable.then_some(" (durable)") }</span>
                 <span class="debug-origin">{ format!("{remark}{origin}") }</span>
-                <code>{ &change.value }</code>
+                <code translate="no">{ &change.value }</code>
             </button>
             if let Some((since, old)) = replaced {
-                <p class="debug-note">{ "was " }<code>{ &old.value }</code>{ " since " }{ link(since.to_string(), since, go_to) }</p>
+                <p class="debug-note">{ "was " }<code translate="no">{ &old.value }</code>{ " since " }{ link(since.to_string(), since, go_to) }</p>
             }
         </li>
     })

@@ -31,7 +31,7 @@ pub(super) fn Preview(PreviewProps { options }: &PreviewProps) -> Html {
         Some(Err(error)) => alert(&error.to_string()),
         Some(Ok(exported)) => {
             let text = String::from_utf8_lossy(&exported.files[0]);
-            let Some(size) = exported.size else { return html! { <pre>{ &*text }</pre> } };
+            let Some(size) = exported.size else { return html! { <pre translate="no">{ &*text }</pre> } };
             let src =
                 format!("data:image/svg+xml;charset=utf-8,{}", String::from(encode_uri_component(&text)));
             html! { <img {src} class={classes!((size.height > size.width).then_some("tall"))} alt="The picture to export" /> }
