@@ -104,7 +104,7 @@ fn html_is_a_tag_that_opens_at_the_step_of_its_still_picture() {
     let tag = output("export two-phase-commit/one-no --format html", "");
     let [start, image, end] = Vec::from_iter(tag.lines())[..] else { panic!("{tag}") };
     assert!(start.starts_with("<quorum-playground link=\"v1."), "{start}");
-    assert!(start.ends_with("@1\" label=\"Two-phase commit · One no is enough\">"), "{start}");
+    assert!(start.ends_with("@2\" label=\"Two-phase commit · One no is enough\">"), "{start}");
     assert!(
         image.contains("t1, coordinator") && image.contains("so the whole transaction aborts.\" width="),
         "{image:.900}"

@@ -122,7 +122,7 @@ pub trait Playing<S> {
 /// # fn main() {
 /// #     let mut run = Session::open::<Weather>(&Recipe::new("weather")).unwrap();
 /// #     while run.step() {}
-/// #     let roles: Vec<_> = run.frame(&Lens::default()).nodes.iter().map(|node| node.view.role).collect();
+/// #     let roles: Vec<_> = run.frame(&Lens::default()).nodes.into_iter().map(|node| node.view.role).collect();
 /// #     assert_eq!(roles, ["sensor", "reader that knows", "reader that knows"]);
 /// # }
 /// ```
