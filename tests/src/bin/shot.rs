@@ -22,7 +22,7 @@ Settings, before or among the steps:
   --size WxH          viewport (1440x900)      --phone            390x844, touch, 2 device pixels
   --scale N           device pixels (1)        --touch            touch events
   --dark  --light     colour scheme            --still            reduced motion
-  --patience SECONDS  longest wait (10)
+  --patience SECONDS  longest wait (10)        --plain            as on a first visit, with More closed
   --browser NAME      chromium (default), webkit or firefox. The last two need a width of 500 or
                       more, and lack --phone, --touch, --scale and --full-shot
 
@@ -183,6 +183,7 @@ fn flag(request: &mut Request, name: &str) -> bool {
         "dark" => visit.is_dark = true,
         "light" => visit.is_dark = false,
         "still" => visit.is_still = true,
+        "plain" => visit.is_expert = false,
         "touch" => visit.is_touch = true,
         "phone" => {
             let phone = Visit::phone();
