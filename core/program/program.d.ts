@@ -874,6 +874,10 @@ export interface Program<State = any> {
   mainActions?: MainAction[];
   /** The parameters of the live cluster that differ from the defaults. */
   liveParams?: Node["params"];
+  /** Lines of the run language that the live cluster plays before it is shown, for at most 2,000 steps. If they fail under changed parameters, it starts empty. */
+  liveStart?: string;
+  /** One thing to try with the main actions, and what it shows. It is hidden if the user changes a parameter. */
+  liveSuggestion?: string;
   /** Returns your own figure for the current step, or a list of one or two. The result replaces the built-in figure of `show.figure`. */
   figure?(nodes: Snapshot<State>[], run: FigureRun<State> & DrawnRun<State>): Figure | Figure[];
   /** The texts that describe the system to its readers. */

@@ -8,7 +8,7 @@
 //! | its differences from the sources | `Meta::simplifications` |
 //! | a figure, and search terms for the catalogue | `Views::figures`, tested in `core/tests/all/figures/`; `Meta::keywords` |
 //! | scenarios for the normal case, the classic failure and each twin | `scenarios!`; `#[Start]` marks those to start with |
-//! | two to four buttons for its live cluster | `Meta::main_actions`, and perhaps `live_params` and `live_suggestion` |
+//! | two to four buttons for its live cluster | `Meta::main_actions`, and perhaps `live_params`, `live_start` and `live_suggestion` |
 //! | a tour with one idea on each screen | `Meta::tour` and `tour_steps!`: see `core/protocols/coordination/src/lock/tour.rs` |
 //! | a list of things to try, each with a run | `about.md`, played by `core/tests/all/experiments.rs` |
 //! | runs with their recorded explanations | `testdata/*.txt`, played by `core/tests/all/scripts.rs` |

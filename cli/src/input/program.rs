@@ -56,7 +56,7 @@ pub(super) fn run(file: &str, run: Option<&str>, console: &mut Console<'_>) -> R
         Some(scenario) => format!("{slug}/{scenario}"),
     };
     Ok(match Run::named(&word, console)? {
-        Run::Address(Address { target: Target::Link { recipe, .. }, step, has_tour, is_live }) => {
+        Run::Address(Address { target: Target::Link { recipe, .. }, step, mode }) => {
             let (recipe, step) = if recipe.protocol == slug || recipe.source.is_none() {
                 (Recipe { protocol: slug.into(), source: entry.meta.source.cloned(), ..recipe }, step)
             } else {
@@ -65,12 +65,7 @@ pub(super) fn run(file: &str, run: Option<&str>, console: &mut Console<'_>) -> R
                 console.note(format!("the link is of another version of {file}. {}", replayed.sentence));
                 (replayed.recipe, step.map(|_| replayed.step))
             };
-            Run::Address(Address {
-                target: Target::Link { link: recipe.to_link(), recipe },
-                step,
-                has_tour,
-                is_live,
-            })
+            Run::Address(Address { target: Target::Link { link: recipe.to_link(), recipe }, step, mode })
         }
         Run::Text { text, name } => match edit::with_protocol(&text, slug) {
             Some(text) => Run::Text { text, name },

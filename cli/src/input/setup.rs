@@ -41,7 +41,7 @@ impl Setup {
                     ));
                 }
                 let target = Target::Named { protocol: entry.meta.slug.into(), scenario: Some(id.into()) };
-                Some(Run::Address(Address { target, step: None, has_tour: false, is_live: false }))
+                Some(Run::Address(Address { target, step: None, mode: Default::default() }))
             }
             None => Some(run).filter(|run| !run.is_protocol()),
         };

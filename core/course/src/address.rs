@@ -1,4 +1,4 @@
-//! The address of a run: a link or a scenario's name, then optionally `@STEP`, then optionally `!` for a tour or `/live`.
+//! The address of a run: a link or a scenario's name, then optionally `@STEP`, then optionally an ending that gives its [`Mode`].
 //!
 //! It may stand alone, or after the `#` of a URL. The page, `quorum`, the npm package and lessons all read it here.
 
@@ -7,16 +7,21 @@ use percent_encoding::percent_decode_str;
 use playground_engine::entry::{Entry, OpenError, Opened, Systems as _};
 use playground_engine::recipe::{LINK_CHARS_MAX, LinkError, Recipe};
 use playground_engine::script::did_you_mean;
+use playground_engine::time::Time;
 use playground_program::Catalogue;
 use std::fmt;
 use std::num::IntErrorKind;
 
-/// The last character of an address whose run is shown with its tour.
+/// What follows the step in an address whose run is shown with its tour.
 pub const TOUR_SUFFIX: char = '!';
 /// The name of a protocol's tour, in the place of a scenario's id: `raft/first-minute`.
 pub const TOUR_NAME: &str = "first-minute";
 /// The name of a protocol's [live cluster](crate::live), in the place of a scenario's id: `raft/live`. It may also follow a link.
 pub const LIVE_NAME: &str = "live";
+/// What follows the link of a live cluster that is paused.
+const PAUSED_NAME: &str = "paused";
+/// What stands between the step of a live cluster and its time.
+const TIME_MARK: char = 't';
 
 /// A run, and the step at which to open it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -25,10 +30,64 @@ pub struct Address {
     pub target: Target,
     /// The step to open at, if not the run's own. It may lie beyond the run's end.
     pub step: Option<u64>,
-    /// Whether the address ends in [`TOUR_SUFFIX`]. Only the page shows tours.
-    pub has_tour: bool,
-    /// Whether the address is a link that ends in `/live`. Only the page goes on playing such a run.
-    pub is_live: bool,
+    /// How the page shows the run. The other front ends ignore this.
+    pub mode: Mode,
+}
+
+/// How the page shows the run of an address. It is displayed as the ending that follows the step.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum Mode {
+    /// As an ordinary run.
+    #[default]
+    Plain,
+    /// With its tour: `!`, or `!5` for the fifth screen.
+    Tour {
+        /// The number of the tour's screen, from 1.
+        screen: Option<usize>,
+    },
+    /// As a live cluster: `/live` or `/paused`, after a time such as `t250000`.
+    Live {
+        /// The displayed time, if it is later than the step.
+        time: Option<Time>,
+        /// Whether the cluster opens paused.
+        is_paused: bool,
+    },
+}
+
+impl Mode {
+    /// Splits a fragment into its run with the step, and its mode. An ending that is not a mode stays with the run.
+    fn split_off(fragment: &str) -> (&str, Self) {
+        if let Some((run, screen)) = fragment.rsplit_once(TOUR_SUFFIX)
+            && (screen.is_empty() || parse_step(screen).is_some())
+        {
+            return (run.trim_end_matches(TOUR_SUFFIX), Self::Tour { screen: screen.parse().ok() });
+        }
+        let is_live =
+            |(link, end): &(&str, &str)| link.contains('.') && [LIVE_NAME, PAUSED_NAME].contains(end);
+        let Some((run, end)) = fragment.rsplit_once('/').filter(is_live) else {
+            return (fragment, Self::Plain);
+        };
+        let with_time = run.rsplit_once(TIME_MARK).filter(|(run, _)| run.contains('@'));
+        let with_time = with_time.and_then(|(run, time)| Some((run, Some(Time(parse_step(time)?)))));
+        let (run, time) = with_time.unwrap_or((run, None));
+        (run, Self::Live { time, is_paused: end == PAUSED_NAME })
+    }
+}
+
+impl fmt::Display for Mode {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match *self {
+            Self::Plain => Ok(()),
+            Self::Tour { screen: None } => write!(f, "{TOUR_SUFFIX}"),
+            Self::Tour { screen: Some(screen) } => write!(f, "{TOUR_SUFFIX}{screen}"),
+            Self::Live { time, is_paused } => {
+                if let Some(time) = time {
+                    write!(f, "{TIME_MARK}{}", time.us())?;
+                }
+                write!(f, "/{}", if is_paused { PAUSED_NAME } else { LIVE_NAME })
+            }
+        }
+    }
 }
 
 /// What an address names.
@@ -60,11 +119,7 @@ impl Address {
         let text = text.trim();
         let (page, fragment) = text.rsplit_once('#').unwrap_or(("", text));
         let fragment = percent_decode_str(fragment).decode_utf8_lossy();
-        let has_tour = fragment.ends_with(TOUR_SUFFIX);
-        let live_link =
-            fragment.rsplit_once('/').filter(|(link, end)| link.contains('.') && *end == LIVE_NAME);
-        let is_live = live_link.is_some();
-        let run = live_link.map_or(fragment.trim_end_matches(TOUR_SUFFIX), |(link, _)| link);
+        let (run, mode) = Mode::split_off(&fragment);
         let (name, own_step) = split(run, '@');
         if name.is_empty() || name.contains("://") {
             return Err(AddressError::NoRun);
@@ -77,7 +132,7 @@ impl Address {
             let (protocol, scenario) = split(name, '/');
             Target::Named { protocol: protocol.into(), scenario: scenario.map(Into::into) }
         };
-        Ok(Self { target, step: step_of_query(page).or(own_step?), has_tour, is_live })
+        Ok(Self { target, step: step_of_query(page).or(own_step?), mode })
     }
 
     /// Looks up the protocol of the addressed run in `catalogue`.
@@ -264,10 +319,10 @@ mod tests {
 
     #[test]
     fn an_address_keeps_its_link_and_its_tour() {
-        let Address { target, step, has_tour, .. } = Address::parse(&format!("#{}@0!", link())).unwrap();
+        let Address { target, step, mode } = Address::parse(&format!("#{}@0!", link())).unwrap();
         assert!(matches!(target, Target::Link { link: own, .. } if own == link()));
-        assert_eq!((step, has_tour), (Some(0), true));
-        assert!(!Address::parse("raft").unwrap().has_tour);
+        assert_eq!((step, mode), (Some(0), Mode::Tour { screen: None }));
+        assert_eq!(Address::parse("raft").unwrap().mode, Mode::Plain);
     }
 
     #[test]
@@ -286,13 +341,26 @@ mod tests {
     }
 
     #[test]
-    fn a_live_cluster_has_no_script_and_its_link_says_that_it_is_live() {
+    fn a_live_cluster_has_no_script() {
         let recipe = Address::parse("raft/live").unwrap().open(catalogue()).unwrap().session.recipe();
         assert_eq!(recipe, Recipe::new("raft"));
-        assert_eq!(
-            ["@9/live", "@9"].map(|end| Address::parse(&(link() + end)).unwrap().is_live),
-            [true, false]
-        );
+    }
+
+    #[test]
+    fn each_mode_is_read_as_it_is_written() {
+        for (ending, mode) in [
+            ("", Mode::Plain),
+            ("!", Mode::Tour { screen: None }),
+            ("!12", Mode::Tour { screen: Some(12) }),
+            ("/live", Mode::Live { time: None, is_paused: false }),
+            ("t250000/paused", Mode::Live { time: Some(Time(250_000)), is_paused: true }),
+        ] {
+            let address = Address::parse(&format!("{}@9{ending}", link())).unwrap();
+            assert_eq!((address.step, address.mode, mode.to_string()), (Some(9), mode, ending.into()));
+        }
+        for ending in ["t5", "t/live", "t5x/live", "!x"] {
+            assert_eq!(Address::parse(&format!("{}@9{ending}", link())), Err(AddressError::Step), "{ending}");
+        }
     }
 
     #[test]

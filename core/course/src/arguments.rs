@@ -106,6 +106,12 @@ impl Draft<'_> {
             ("deletes", "key") => {
                 first(&|key| own("value", Some(&arg.show(key))).is_some_and(|text| text != "deleted"))
             }
+            // Each client signs off its own doctor.
+            ("leave", "key") => {
+                let earlier = &self.session.members()[..self.node.index()];
+                let clients = earlier.iter().filter(|member| member.kind == MemberKind::Client).count();
+                self.candidates(arg).get(clients).copied()
+            }
             (_, "value" | "word" | "dish" | "news" | "order" | "record") => self.new_value(index),
             (_, "expected") => {
                 let key = self.key(index);

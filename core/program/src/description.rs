@@ -86,6 +86,8 @@ pub(crate) fn meta(source: &'static ProgramSource, definition: &'static Definiti
         main_actions: definition.main_actions,
         live_params: definition.live_params.params,
         live_node_numbers: definition.live_params.node_numbers,
+        live_start: definition.live_start,
+        live_suggestion: definition.live_suggestion,
         params: definition.params,
         twins: definition.twins,
         operations: operations::specs(&definition.operations, on),

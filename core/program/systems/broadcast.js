@@ -604,6 +604,15 @@ export default {
     { label: "Crash a node", command: "crash" },
     { label: "Partition", command: "partition" },
   ],
+  liveStart: `n1 adds
+    run at most 1 s
+    n2 adds
+    run at most 1 s
+    n3 adds
+    run at most 1 s
+    cut n1 | others holding messages`,
+  liveSuggestion: `n1 starts cut off. Press “Add”, “Double” and “Repair”. This broadcast promises no
+    total order, so the nodes end with different values.`,
 
   questions: questions(),
 };

@@ -353,6 +353,9 @@ export default {
     { label: "Crash the commander", command: "crash", at: "commander" },
     { label: "Partition", command: "partition", exceedsModel: true },
   ],
+  liveParams: { lies: "opposite" },
+  liveSuggestion: `Press “Play”. The traitor g4 reports the opposite order, but each loyal
+    lieutenant hears “attack” twice, and follows that majority.`,
 
   questions: questions(),
 };

@@ -838,7 +838,7 @@ export default {
   show: {
     place: "beside",
     steps: 200,
-    crash: { m: "its cache is lost", c: "loses all its state" },
+    crash: { m: "loses whatever it has cached", c: "loses all its state" },
     label,
     fields,
     topology,
@@ -851,6 +851,10 @@ export default {
     { label: "Crash the store", command: "crash", at: "s" },
     { label: "Partition", command: "partition", at: "c" },
   ],
+  liveStart: `c1 reads
+    until c1 is answered`,
+  liveSuggestion: `Press “Read” and, while its lease lasts, “Write”. The store holds the write back
+    until the reader has dropped its copy.`,
 
   questions: questions(),
 };

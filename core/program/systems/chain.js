@@ -453,6 +453,10 @@ export default {
     { label: "Crash the head", command: "crash", at: "head" },
     { label: "Partition", command: "partition", at: "head", exceedsModel: true },
   ],
+  liveStart: `s1 writes 0 1
+    run 200 ms`,
+  liveSuggestion: `Press “Crash the head”. Once the master has shortened the chain, press “Write”:
+    the update travels from the new head to the tail.`,
 
   questions: questions(),
 };

@@ -800,6 +800,11 @@ export default {
     { label: "Crash a node", command: "crash", at: "member" },
     { label: "Partition", command: "partition", exceedsModel: true },
   ],
+  liveStart: `run 1 s
+    n8 looks up key 30
+    run 200 ms`,
+  liveSuggestion: `Press “Look up a key”. Each node passes the request along its longest shortcut,
+    or finger, that stops short of the key, so few hops suffice.`,
 
   questions: questions(),
 };

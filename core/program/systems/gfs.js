@@ -973,6 +973,11 @@ export default {
     { label: "Crash a chunkserver", command: "crash", at: "s" },
     { label: "Partition", command: "partition", at: "s" },
   ],
+  liveStart: `c1 appends A
+    until c1 is answered
+    run 50 ms`,
+  liveSuggestion: `Press “Crash a chunkserver” and “Append”. When the crashed primary’s lease has
+    run out, another replica becomes the primary, and the append succeeds.`,
 
   questions: questions(),
 };

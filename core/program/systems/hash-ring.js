@@ -415,7 +415,7 @@ export default {
   },
   show: {
     headlineOf: "s",
-    crash: { s: "its keys are lost" },
+    crash: { s: "loses any keys that it holds" },
     label,
     fields,
     topology,
@@ -426,8 +426,11 @@ export default {
     { label: "Add a server", request: "join", at: "spare" },
     { label: "Remove a server", request: "leave", at: "member" },
     { label: "Look up a key", request: "lookup", at: "member" },
-    { label: "Crash a server", command: "crash", at: "s" },
+    { label: "Crash a server", command: "crash", at: "member", exceedsModel: true },
   ],
+  liveStart: "run at most 1 s",
+  liveSuggestion: `Press “Add a server”. It takes the keys on the arc before its position, and all
+    other keys stay where they are.`,
 
   questions: questions(),
 };

@@ -731,6 +731,9 @@ export default {
     { label: "Partition", command: "partition", at: "w" },
     { label: "Start again", command: "startAgain" },
   ],
+  liveStart: "run 260 ms",
+  liveSuggestion: `Press “Crash a worker”: its finished output is lost, so the
+    master has another worker repeat its task.`,
 
   questions: questions(),
 };

@@ -585,6 +585,9 @@ export default {
     { label: "Partition", command: "partition", at: "m" },
     { label: "Start again", command: "startAgain" },
   ],
+  liveStart: "run 1500 ms",
+  liveSuggestion: `Press “Partition”, and wait for a fork. Press “Repair”: the next blocks spread to
+    all nodes, and the shorter branch is dropped.`,
 
   questions: questions(),
 };

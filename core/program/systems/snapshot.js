@@ -318,6 +318,11 @@ export default {
     { label: "Crash a process", command: "crash" },
     { label: "Partition", command: "partition" },
   ],
+  liveParams: { trades: 2 },
+  liveStart: `cut p1 | others holding messages
+    run at most 1 s`,
+  liveSuggestion: `At the start, payments to p1 are held up. Press “Take a snapshot” and “Repair”. A
+    marker follows them, so the snapshot counts the money in transit too.`,
 
   questions: questions(),
 };

@@ -644,11 +644,17 @@ export default {
   show: { steps: 120, label, fields, topology, phases: tracks, inspect },
   figure,
   mainActions: [
-    { label: "Write", request: "write" },
-    { label: "Read", request: "read" },
+    { label: "Write", request: "write", at: "c1" },
+    { label: "Read", request: "read", at: "c2" },
     { label: "Pause a server", command: "pause" },
     { label: "Partition", command: "partition" },
   ],
+  liveParams: { epsilon: 100, offset: 80 },
+  liveStart: `run 200 ms
+    c2 reads
+    run at most 1 s`,
+  liveSuggestion: `Each clock may be off by ε. Press “Write”: Alice unfriends Bob, and s1 hides this
+    until its timestamp has surely passed. So a later “Read” always sees it.`,
 
   questions: questions(),
 };
@@ -1129,7 +1135,7 @@ function conclusion(nodes, shown, run) {
   const finding = explainMisplaced(nodes, shown, run) ?? explainPending(nodes, run);
   if (finding) return finding;
   if (shown.some(({ reply }) => reply?.type === "write_ok")) {
-    return "The timestamp of each answered write shown lies between its request and its reply.";
+    return "No write shown was answered before its timestamp had passed.";
   }
   return "Each clock is within ε of true time, so its interval contains true time.";
 }
@@ -1155,7 +1161,7 @@ function explainPending(nodes, { paused }) {
     if (paused.includes(id)) return `${hides}, and is paused.`;
     if (write.phase === "prepared") return `${hides} until it learns the outcome from s1.`;
     if (write.phase !== "commit wait") return `${hides} while Paxos copies it to the replicas.`;
-    return `${hides} until the earliest possible time is after ${write.timestamp}.`;
+    return `${hides} until its timestamp, ${write.timestamp}, has surely passed.`;
   }
   return undefined;
 }

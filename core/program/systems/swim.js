@@ -454,6 +454,10 @@ export default {
     { label: "Pause a member", command: "pause" },
     { label: "Partition", command: "partition" },
   ],
+  liveParams: { suspicion: 2 },
+  liveStart: "run 3 s",
+  liveSuggestion: `Press “Crash a member”. When a ping gets no answer, other members are asked to
+    try. Only then is the member suspected.`,
 
   questions: questions(),
 };

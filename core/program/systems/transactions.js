@@ -2120,6 +2120,8 @@ export default {
     { label: "Partition", command: "partition", at: "s" },
     { label: "Start again", command: "startAgain" },
   ],
+  liveSuggestion: `Press “Run a transaction” twice, quickly. Two doctors try to go off call, but locks
+    keep one on call.`,
 
   questions: questions(),
 };
@@ -2131,15 +2133,14 @@ function questions() {
   /** @type {Question["bounds"]} */
   const delays = { faults: 2, allow: ["delay"], operations: 0, randomRuns: 30, steps: 60, maxStates: 0 };
   const doctors = ["c1 leaves x", "c2 leaves y"];
+  const skew = { start: doctors, condition: "there is a dependency cycle", bounds: delays };
   return [
     {
       id: "write-skew",
       question: "Can both doctors go off call under snapshot isolation?",
       keywords: "write skew, anomaly, serializable, constraint, MVCC, cycle",
       with: "mode snapshot",
-      start: doctors,
-      condition: "there is a dependency cycle",
-      bounds: delays,
+      ...skew,
       outcome: "both transactions commit",
       yes: "They write different keys, and snapshot isolation checks only for conflicting writes.",
     },
@@ -2147,9 +2148,7 @@ function questions() {
       id: "skew-with-locks",
       question: "Can both doctors go off call under two-phase locking?",
       keywords: "write skew, 2PL, serializable, shared lock, cycle",
-      start: doctors,
-      condition: "there is a dependency cycle",
-      bounds: delays,
+      ...skew,
       no: `A shared lock lasts until the decision, so nobody overwrites what a running transaction
         has read.`,
     },
@@ -2158,9 +2157,7 @@ function questions() {
       question: "Can both doctors go off call under optimistic validation?",
       keywords: "write skew, OCC, serializable, read set, cycle",
       with: "mode optimistic",
-      start: doctors,
-      condition: "there is a dependency cycle",
-      bounds: delays,
+      ...skew,
       no: "Validation covers the keys that were only read, and reserves them until the decision.",
     },
     {

@@ -474,6 +474,9 @@ export default {
     { label: "Crash a general", command: "crash" },
     { label: "Partition", command: "partition", exceedsModel: true },
   ],
+  liveStart: "run 3 steps",
+  liveSuggestion: `The run starts before the last message arrives. Press “Partition” to lose it: g1
+    cannot tell, and attacks alone. No protocol prevents this.`,
 
   questions: questions(),
 };

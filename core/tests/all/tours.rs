@@ -170,41 +170,61 @@ fn who_moves_messages_about_first_does_not_lose_the_tour() {
     }
 }
 
-/// A viewer who returns in the middle of a tour continues from that point.
 #[test]
-fn a_tour_is_resumed_where_its_run_stands() {
+fn a_tour_can_be_reloaded_at_each_of_its_screens_and_then_finished() {
     for (entry, tour) in tours() {
         let mut session = open(entry, tour, tour.seed);
         let mut progress = TourProgress::new(tour);
-        let mut bound = LoopBound::default();
         while progress.place().0 < progress.place().1 {
-            bound.count();
-            let frame = session.frame(&Lens::default());
-            let Some(commands) = progress.advance(&session, &frame) else {
-                assert!(session.step(), "{} goes on", entry.meta.slug);
-                continue;
-            };
-            commands.into_iter().for_each(|command| session.command(command).unwrap());
-            let frame = session.frame(&Lens::default());
-            for command in progress.take_turn(&session, &frame) {
-                let _ = session.command(command);
+            reach_next_screen(&mut session, &mut progress);
+            let (screen, _) = progress.place();
+            let mut reloaded = entry.open(&session.recipe()).unwrap();
+            let resumed = TourProgress::resumed(tour, &mut reloaded, screen, |_, _| {});
+            let [found, wanted] =
+                [(&resumed, &reloaded), (&progress, &session)].map(|(progress, session)| {
+                    let text =
+                        progress.words(progress.step().unwrap().text, &session.frame(&Lens::default()));
+                    (progress.place(), text, session.fingerprint())
+                });
+            assert_eq!(found, wanted, "{}", entry.meta.slug);
+            // The rest of the tour is played from the reloaded run.
+            (session, progress) = (reloaded, resumed);
+            for command in progress.take_turn(&session, &session.frame(&Lens::default())) {
+                session.command(command).unwrap();
             }
-            // Beats that are told as soon as somebody looks are told by then.
-            let mut ahead = progress.clone();
-            let frame = session.frame(&Lens::default());
-            let mut inner_bound = LoopBound::default();
-            while ahead.advance(&session, &frame).is_some_and(|commands| commands.is_empty()) {
-                inner_bound.count();
-            }
-            let (present, end) = (session.present(), session.fingerprint());
-            if present == 0 {
-                ahead = TourProgress::new(tour);
-            }
-            let resumed = TourProgress::resumed(tour, &mut session);
-            assert_eq!((session.present(), session.fingerprint()), (present, end));
-            let places = [&resumed, &ahead].map(|progress| (progress.place(), progress.who()));
-            assert_eq!(places[0], places[1], "{} at step {present}", entry.meta.slug);
         }
+        assert_eq!(session.fingerprint(), tell(entry, tour, tour.seed, &mut |_| {}).1.fingerprint());
+    }
+}
+
+#[test]
+fn an_address_without_a_screen_never_skips_the_commands_of_a_tour_step() {
+    for (entry, tour) in tours() {
+        let mut session = open(entry, tour, tour.seed);
+        let mut progress = TourProgress::new(tour);
+        while progress.place().0 < progress.place().1 {
+            reach_next_screen(&mut session, &mut progress);
+            let resumed = TourProgress::resumed(tour, &mut session, usize::MAX, |_, _| {});
+            let (frame, mut skipping) = (session.frame(&Lens::default()), progress.clone());
+            while skipping.place() < resumed.place() {
+                assert_eq!(skipping.advance(&session, &frame), Some(vec![]), "{}", entry.meta.slug);
+            }
+            for command in progress.take_turn(&session, &frame) {
+                session.command(command).unwrap();
+            }
+        }
+    }
+}
+
+/// Plays until the next tour step begins, and gives its commands.
+fn reach_next_screen(session: &mut Session, progress: &mut TourProgress) {
+    let mut bound = LoopBound::default();
+    loop {
+        bound.count();
+        if let Some(commands) = progress.advance(session, &session.frame(&Lens::default())) {
+            return commands.into_iter().for_each(|command| session.command(command).unwrap());
+        }
+        assert!(session.step(), "{} goes on", session.meta().slug);
     }
 }
 

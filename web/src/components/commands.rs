@@ -72,7 +72,7 @@ fn selection_commands(scene: &Scene) -> Vec<OfferedCommand> {
         }
         Selection::Message(id) => message_commands(scene, id),
         Selection::Link(from, to) => link_commands(scene, from, to),
-        Selection::Nothing | Selection::Step(_) => Vec::new(),
+        Selection::Nothing | Selection::Step => Vec::new(),
     }
 }
 

@@ -10,7 +10,7 @@ use super::{Index, entry, index, lesson, location, saved_branches, saved_positio
 use crate::playback::{Player, Run};
 use crate::ui::{dom, panic};
 use gloo_timers::callback::Timeout;
-use playground_service::address::{Address, LIVE_NAME, TOUR_NAME, TOUR_SUFFIX, Target};
+use playground_service::address::{Address, TOUR_NAME, Target};
 use yew::Callback;
 
 /// The most earlier runs that stay in memory.
@@ -314,20 +314,13 @@ impl BrowserHistory {
     }
 }
 
-/// Returns the fragment for the address bar. Unlike a shared link, it says whether the run has a tour or is live.
+/// Returns the fragment for the address bar. Unlike a shared link, it keeps a tour, and keeps a live cluster playing.
 fn address_fragment(player: &Player) -> String {
     let (run, session) = (player.run(), player.run().session.borrow());
-    if run.has_tour && session.present() == 0 {
+    if run.has_tour && session.present() == 0 && run.tour_screen.is_none_or(|screen| screen == 1) {
         return format!("{}/{}", run.entry.meta.slug, TOUR_NAME);
     }
-    let fragment = fragment::of_session(&session, player.target_step());
-    if run.has_tour {
-        format!("{fragment}{TOUR_SUFFIX}")
-    } else if run.is_live() {
-        format!("{fragment}/{LIVE_NAME}")
-    } else {
-        fragment
-    }
+    format!("{}{}", fragment::of_session(&session, player.target_step()), run.mode())
 }
 
 fn set_recovery_link(player: &Player) {

@@ -9,7 +9,7 @@ use crate::ui::dom;
 use playground_engine::entry::{Entry, OpenError};
 use playground_engine::recipe::Recipe;
 use playground_scene::words::counted;
-use playground_service::address::{self, Address, TOUR_NAME, TOUR_SUFFIX, Target, parse_step};
+use playground_service::address::{self, Address, Mode, TOUR_NAME, TOUR_SUFFIX, Target, parse_step};
 
 /// What the page starts with.
 pub struct Opening {
@@ -94,10 +94,7 @@ pub fn open_fragment(fragment: &str, step: Option<u64>) -> Result<Option<Run>, A
     let address = fragment::parse(text).map_err(invalid)?;
     let (step, entry) = (step.or(address.step), protocol_of(&address).map_err(invalid)?);
     let run = match &address.target {
-        Target::Link { link, recipe } if address.is_live => {
-            open_link(link, recipe, step, false).map(Run::into_live)
-        }
-        Target::Link { link, recipe } => open_link(link, recipe, step, address.has_tour),
+        Target::Link { link, recipe } => open_link(link, recipe, step, address.mode),
         Target::Named { scenario, .. } => open_named(entry, scenario.as_deref(), step),
     };
     run.map(Some).map_err(|error| invalid(error.to_string()))
@@ -141,20 +138,24 @@ fn read_query() -> (Query, Vec<AddressError>) {
     (query, Vec::from_iter(describe_malformed(&malformed).map(|text| AddressError { text, link: None })))
 }
 
-fn open_link(link: &str, recipe: &Recipe, step: Option<u64>, has_tour: bool) -> Result<Run, OpenError> {
+fn open_link(link: &str, recipe: &Recipe, step: Option<u64>, mode: Mode) -> Result<Run, OpenError> {
     let mut run = Run::open(recipe, step)?;
-    match saved_branches::load(link) {
-        Some((branches, current)) => run.restore_branches(branches, current),
-        None => run.set_has_tour(has_tour),
+    match (saved_branches::load(link), mode) {
+        (Some((branches, current)), _) => run.restore_branches(branches, current),
+        (None, Mode::Tour { screen }) => {
+            run.set_has_tour(true);
+            run.tour_screen = screen;
+        }
+        (None, Mode::Plain | Mode::Live { .. }) => {}
     }
-    Ok(run)
+    Ok(if let Mode::Live { time, is_paused } = mode { run.into_live(time, is_paused) } else { run })
 }
 
 fn open_named(entry: &'static Entry, scenario: Option<&str>, step: Option<u64>) -> Result<Run, OpenError> {
     let mut run = match scenario {
         Some(TOUR_NAME) => return tour::open(entry),
         Some(id) if address::names_live_cluster(entry, id) => {
-            return Run::open(&playground_course::live::recipe(entry), None).map(Run::into_live);
+            return Run::live(entry, &playground_course::live::recipe(entry));
         }
         Some(id) => Run::scenario(entry, id)?,
         None => Run::first(entry)?,

@@ -9,7 +9,7 @@ use super::speed::Speed;
 use super::summary::{append_other_nodes, is_routine};
 use super::{FrameClock, Painter, Run, StepRange};
 use crate::ui::dom;
-use playground_course::live::next_outcome;
+use playground_course::live::later_time_us;
 use playground_engine::session::Ran;
 use playground_engine::time::Time;
 use playground_engine::tour::READING_MS;
@@ -98,13 +98,12 @@ impl Driver {
 
     /// Returns the frame that the step summary describes: during playback, the latest one chosen for narration; otherwise the current one.
     ///
-    /// If playback stops on a routine step, or a live cluster becomes idle, the last narrated frame is still returned.
+    /// If playback stops on a routine step, the last narrated frame is still returned.
     pub(super) fn narrated_frame(&self, run: &Run) -> Rc<Frame> {
         let keeps_sentence = match self.motion {
             Motion::Playing { .. } | Motion::Gliding(_) => true,
             Motion::Paused => {
-                self.stopped_at == run.frame.step
-                    && (run.is_live() || run.frame.last.as_ref().is_some_and(is_routine))
+                self.stopped_at == run.frame.step && run.frame.last.as_ref().is_some_and(is_routine)
             }
             Motion::Tweening(_) | Motion::Seeking { .. } => false,
         };
@@ -123,11 +122,6 @@ impl Driver {
         self.now_us = painter.now_us();
         self.pacer.resume_at(run.frame.step);
         self.start(Motion::Playing { last_frame_ms: None });
-    }
-
-    /// Shows the sentence about the current step for as long as it takes to read.
-    pub(super) fn narrate_current_step(&mut self, run: &Run) {
-        self.narrate(run, run.frame.step, dom::wall_ms());
     }
 
     /// Starts playback that reaches a later step within a few seconds.
@@ -180,7 +174,7 @@ impl Driver {
                 self.motion = Motion::Playing { last_frame_ms: Some(wall_ms) };
                 let outcome = match speed {
                     Speed::Story(factor) => self.play_story(run, elapsed_ms * factor, reduced_motion),
-                    Speed::Clock(ratio) if run.is_live() => self.play_live(run, elapsed_ms * ratio, wall_ms),
+                    Speed::Clock(ratio) if run.is_live() => self.play_live(run, elapsed_ms, ratio),
                     // A tour must see every step, or its sentence could come after what it describes has changed.
                     Speed::Clock(ratio) if run.has_tour => {
                         self.now_us += elapsed_ms * ratio * 1_000.0;
@@ -288,21 +282,11 @@ impl Driver {
         }
     }
 
-    /// Advances by `simulated_ms`. The sentence reports only outcomes, and stays until the next outcome.
-    fn play_live(&mut self, run: &mut Run, simulated_ms: f64, wall_ms: f64) -> FrameOutcome {
-        self.now_us += simulated_ms * 1_000.0;
-        let outcome = self.simulate(run, None);
-        let (shown, until_ms) = self.narrated.get_or_insert_with(|| (summary_frame(run, 0, None), 0.0));
-        let is_read = *until_ms <= wall_ms || outcome == FrameOutcome::Stopped;
-        let next = {
-            let session = run.session.borrow();
-            let marks = session.marks();
-            let past = &marks[..marks.partition_point(|mark| mark.step <= run.frame.step)];
-            next_outcome(past, shown.step, is_read).map(|mark| mark.step)
-        };
-        let Some(step) = next else { return outcome };
-        self.narrate(run, step, wall_ms);
-        if outcome == FrameOutcome::Unchanged { FrameOutcome::Stepped } else { outcome }
+    /// Advances a live cluster that plays at `speed` by `elapsed_ms` of wall time.
+    fn play_live(&mut self, run: &mut Run, elapsed_ms: f64, speed: f64) -> FrameOutcome {
+        self.now_us = later_time_us(&run.frame, self.now_us, elapsed_ms * 1_000.0, speed);
+        run.set_live_time(Some(Time(self.now_us as u64)));
+        self.simulate(run, None)
     }
 
     /// Summarises the last marked step after `step_before`, if there is one.

@@ -24,6 +24,11 @@ impl RenderThrottle {
         duration_ms <= LATE_MS || elapsed_ms >= duration_ms * wait_factor
     }
 
+    /// Returns whether no render has started in the last `age_ms`.
+    pub(super) fn is_older_than(&self, now_ms: f64, age_ms: f64) -> bool {
+        self.started_ms.is_none_or(|started_ms| now_ms - started_ms >= age_ms)
+    }
+
     /// Records that a render starts.
     pub(super) fn start_render(&mut self, now_ms: f64) {
         *self = Self { started_ms: Some(now_ms), duration_ms: None };

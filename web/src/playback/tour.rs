@@ -3,7 +3,7 @@
 //! The sentences come from the protocol ([`playground_engine::tour`]). The tour only watches the run, so it follows whatever the
 //! user does.
 //!
-//! Its progress follows from the run, so an address needs only a trailing `!` to restore it.
+//! Its progress follows from the run, so an address needs only the number of the screen to restore it.
 
 use super::Run;
 use super::speed::Speed;
@@ -88,9 +88,12 @@ impl Tour {
     pub(super) fn resume(run: &Run) -> Option<Self> {
         let tour = run.entry.meta.tour.filter(|_| run.has_tour)?;
         let mut shown = Vec::new();
+        // Without a screen, the tour has not begun at step 0, and otherwise has come as far as the run allows.
+        let last =
+            run.tour_screen.unwrap_or(if run.session.borrow().present() == 0 { 0 } else { usize::MAX });
         let progress =
-            TourProgress::resumed_with(tour, &mut run.session.borrow_mut(), |progress, run_step| {
-                record(&mut shown, progress, run_step);
+            TourProgress::resumed(tour, &mut run.session.borrow_mut(), last, |progress, run_step| {
+                record(&mut shown, progress, run_step)
             });
         let suggested_cut = suggested_cut(&progress, run);
         Some(Self {

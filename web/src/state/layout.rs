@@ -20,8 +20,8 @@ const BREAK_IT_KEY: &str = "break-it";
 pub struct Layout {
     /// What is selected.
     pub selection: Selection,
-    /// The picture that the user has chosen for the main area.
-    pub picture: MainPicture,
+    /// The picture that the user has chosen for the main area, if any.
+    pub picture: Option<MainPicture>,
     /// What the side panel shows, unless the selection covers it: see [`Layout::shows_selection`].
     pub panel: SidePanel,
     /// Whether the space-time diagram is unfolded.
@@ -73,8 +73,8 @@ pub enum Selection {
     Message(MessageId),
     /// The link from one node to another.
     Link(NodeId, NodeId),
-    /// A step of the run.
-    Step(u64),
+    /// The step that the sentence under the picture tells.
+    Step,
 }
 
 /// A panel that works on the run as a whole.
@@ -259,7 +259,7 @@ impl Layout {
     pub fn shows_selection(&self) -> bool {
         match self.selection {
             Selection::Nothing => false,
-            Selection::Step(_) => true,
+            Selection::Step => true,
             _ => !matches!(self.panel, SidePanel::Tool(_)),
         }
     }
@@ -319,7 +319,7 @@ impl Reducible for Layout {
             LayoutAction::SelectForGuide(selection) => {
                 (layout.selection, layout.panel) = (selection, SidePanel::Closed)
             }
-            LayoutAction::ShowPicture(picture) => layout.picture = picture,
+            LayoutAction::ShowPicture(picture) => layout.picture = Some(picture),
             LayoutAction::ShowPanel(panel) => layout.show(panel),
             LayoutAction::ToggleSpacetime => layout.is_spacetime_open = !layout.is_spacetime_open,
             LayoutAction::ToggleAllControls => layout.shows_all_controls = !layout.shows_all_controls,

@@ -1,27 +1,71 @@
 //! A live cluster: a run without a script, which plays by the clock while the user acts on it.
 //!
-//! A live cluster is an ordinary run. This module decides only its [main actions](main_actions), its speed and its sentence.
+//! A live cluster is an ordinary run. This module decides only its start, its [main actions](main_actions), its speed and the
+//! [causes](CauseFinder) that it tells.
 
 mod actions;
+mod causes;
 mod nodes;
 mod requests;
 
 pub use actions::{awaited_role, commands, is_broken, main_actions, offered_actions};
+pub use causes::{CAUSES_MAX, Cause, CauseFinder};
 
-use playground_engine::entry::Entry;
+use crate::address::LIVE_NAME;
+use playground_engine::entry::{Entry, OpenError};
+use playground_engine::protocol::MainEffect;
 use playground_engine::recipe::Recipe;
+use playground_engine::script::Aliases;
 use playground_engine::session::Session;
-use playground_engine::view::{Mark, MarkKind};
+use playground_engine::time::Time;
+use playground_engine::view::{FlightFate, FlightFrame, Frame};
 
+/// Maximum number of steps that are played before a live cluster is shown.
+const START_STEPS_MAX: u64 = 2_000;
+/// The factor by which time passes faster while no message travels.
+const QUIET_FACTOR: f64 = 4.0;
+/// The longest wall time that such a wait takes, in microseconds.
+const WAIT_WALL_US_MAX: f64 = 3_000_000.0;
 /// The wall time in which an average message crosses the picture, in microseconds.
 const FLIGHT_US: f64 = 500_000.0;
 /// The latency that is assumed if the links differ or deliver at once, in microseconds.
 const ASSUMED_LATENCY_US: u64 = 15_000;
 
-/// Returns the run with which a system's live cluster begins.
+/// Returns the settings of a system's live cluster, as a recipe of step 0.
 pub fn recipe(entry: &Entry) -> Recipe {
     let params = entry.meta.live_params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
     Recipe { params, node_numbers: entry.meta.live_node_numbers.into(), ..Recipe::of(entry.meta) }
+}
+
+/// Opens a live cluster with the settings of `start`, and plays the system's `live_start`.
+///
+/// The cluster stays at step 0 if those lines do not work under settings that the user has changed.
+///
+/// # Errors
+/// A setting is invalid, or the lines fail under the system's own settings.
+pub fn open(entry: &Entry, start: &Recipe) -> Result<Session, OpenError> {
+    let mut session = entry.open(start)?;
+    match Aliases::default().play(&mut session, entry.meta.live_start, START_STEPS_MAX) {
+        Ok(_) => Ok(session),
+        Err(error) if *start == recipe(entry) => {
+            Err(OpenError::Unplayable { id: LIVE_NAME.into(), why: error.to_string() })
+        }
+        Err(_) => entry.open(start),
+    }
+}
+
+/// Returns whether a new live cluster waits for the user, because the system does its work only once.
+pub fn waits_for_user(entry: &Entry) -> bool {
+    entry.meta.main_actions.iter().any(|action| action.effect == MainEffect::StartAgain)
+}
+
+/// Returns what to try in a live cluster. It holds only for the system's own settings, so it is `None` for a `run` with others.
+pub fn suggestion(entry: &Entry, run: &Recipe) -> Option<&'static str> {
+    let own = recipe(entry);
+    let has_own_params =
+        own.params.len() == run.params.len() && own.params.iter().all(|param| run.params.contains(param));
+    Some(entry.meta.live_suggestion)
+        .filter(|text| !text.is_empty() && has_own_params && own.node_numbers == run.node_numbers)
 }
 
 /// Returns the simulated seconds per second at which one can follow a message.
@@ -30,42 +74,34 @@ pub fn speed(session: &Session) -> f64 {
     latency_us.unwrap_or(ASSUMED_LATENCY_US) as f64 / FLIGHT_US
 }
 
-/// Returns the mark whose sentence should replace the one about step `shown`, if any. `marks` end at the current step.
+/// Returns the simulated time that a live cluster reaches from `now_us` within `wall_us`, if it normally plays at `speed`.
 ///
-/// Until the shown sentence `is_read`, only a more important outcome replaces it.
-pub fn next_outcome(marks: &[Mark], shown: u64, is_read: bool) -> Option<&Mark> {
-    let (earlier, later) = marks.split_at(marks.partition_point(|mark| mark.step <= shown));
-    let of_shown = earlier.iter().rev().take_while(|mark| mark.step == shown);
-    let shown_importance = of_shown.map(importance).max();
-    later.iter().rfind(|mark| is_read || Some(importance(mark)) > shown_importance)
-}
-
-const fn importance(mark: &Mark) -> u8 {
-    match mark.kind {
-        MarkKind::Violation => 3,
-        MarkKind::Elected | MarkKind::Lost => 2,
-        MarkKind::Decided => 1,
-        MarkKind::NewTerm | MarkKind::Operation | MarkKind::Fault | MarkKind::Turn => 0,
-    }
+/// While no message travels, time passes faster, but only up to the next step.
+pub fn later_time_us(frame: &Frame, now_us: f64, wall_us: f64, speed: f64) -> f64 {
+    let normal_us = now_us + wall_us * speed;
+    let is_travelling =
+        |flight: &FlightFrame| matches!(flight.fate, FlightFate::Arrives | FlightFate::Dies { .. });
+    let Some(next_at) = frame.next_at.filter(|_| !frame.flights.iter().any(is_travelling)) else {
+        return normal_us;
+    };
+    let wait_us = next_at.since(frame.last.as_ref().map_or(Time(0), |step| step.at)) as f64;
+    let quick_speed = (QUIET_FACTOR * speed).max(wait_us / WAIT_WALL_US_MAX);
+    (now_us + wall_us * quick_speed).min(next_at.us() as f64).max(normal_us)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use playground_engine::time::Time;
 
     #[test]
-    fn an_unread_sentence_gives_way_only_to_a_more_important_outcome() {
-        let kinds = [MarkKind::NewTerm, MarkKind::Elected, MarkKind::Decided, MarkKind::Operation];
-        let mark = |(step, kind)| Mark { step, at: Time(0), node: None, kind, number: 0, label: None };
-        let marks = Vec::from_iter((1..).zip(kinds).map(mark));
-        let next =
-            |now: usize, shown, is_read| next_outcome(&marks[..now], shown, is_read).map(|own| own.kind);
-        assert_eq!(next(1, 0, false), Some(MarkKind::NewTerm));
-        assert_eq!(next(2, 1, false), Some(MarkKind::Elected));
-        assert_eq!(next(3, 2, false), None);
-        assert_eq!(next(3, 2, true), Some(MarkKind::Decided));
-        assert_eq!(next(4, 2, true), Some(MarkKind::Operation), "the sentence does not lag behind");
-        assert_eq!(next(4, 4, true), None, "the last outcome stays");
+    fn a_wait_without_messages_passes_quickly_but_skips_nothing_after_it() {
+        let later = |next_us, now_us| {
+            let frame = Frame { next_at: Some(Time(next_us)), ..Frame::default() };
+            later_time_us(&frame, now_us, 100_000.0, 0.025)
+        };
+        assert_eq!(later(100_000, 0.0), 10_000.0, "four times as fast");
+        assert_eq!(later(60_000_000, 0.0), 2_000_000.0, "a minute takes three seconds");
+        assert_eq!(later(100_000, 95_000.0), 100_000.0);
+        assert_eq!(later(100_000, 99_000.0), 101_500.0, "at least the normal speed");
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::{catalogue, open};
 use expect_test::expect_file;
+use playground_core::action::Command;
 use playground_core::recipe::Recipe;
 use playground_core::registry::Systems as _;
 use playground_core::script::play_on;
@@ -90,6 +91,29 @@ fn no_main_action_breaks_a_guarantee_unless_its_name_says_so() {
         }
     }
     assert_eq!(complaints, [""; 0]);
+}
+
+#[test]
+fn in_no_pair_of_main_actions_does_a_crash_hit_a_spare_node() {
+    let mut pairs = 0;
+    for (slug, _) in all_systems::catalogue().names().iter() {
+        let entry = catalogue().find(slug).unwrap();
+        let session = &mut live::open(entry, &live::recipe(entry)).unwrap();
+        let (start, actions) = (session.present(), live::offered_actions(entry, session));
+        for crash in actions.iter().filter(|action| action.effect == MainEffect::Crash) {
+            for first in &actions {
+                session.rewind(start);
+                let _ = press(session, first.label);
+                session.seek(session.present() + 40);
+                let frame = session.frame(&Lens::BARE);
+                if let Ok([.., Command::Crash(id)]) = live::commands(entry, *crash, session).as_deref() {
+                    assert_ne!(frame.nodes[id.index()].view.role, "spare", "{slug}, after {}", first.label);
+                    pairs += 1;
+                }
+            }
+        }
+    }
+    assert!(pairs > 100, "{pairs}");
 }
 
 #[test]

@@ -13,6 +13,7 @@ mod lab;
 mod lesson_text;
 mod link_limits;
 mod live;
+mod live_goals;
 mod missing;
 mod offers;
 mod progress;

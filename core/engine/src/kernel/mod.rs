@@ -308,6 +308,11 @@ impl Kernel {
         self.log.record = Some(StepRecord { at, cause, trigger, node });
     }
 
+    /// Sets the time without taking a step. Only a copy that is drawn may do this, and not beyond the next event.
+    pub(crate) fn pass_time(&mut self, until: Time) {
+        self.now = until;
+    }
+
     /// Prepares a node for the model checker: sets its status and scripts the answers to its next choices.
     pub(crate) fn assume(&mut self, node: NodeId, status: Status, answers: &[u32]) {
         self.nodes[node.index()].status = status;

@@ -83,7 +83,9 @@ pub struct Meta {
     pub live_params: &'static [(&'static str, u64)],
     /// The node numbers of a live cluster, if the protocol chooses any.
     pub live_node_numbers: &'static [u64],
-    /// A sentence that suggests what to try with the main actions of a live cluster. May be empty.
+    /// Lines of the run language that a live cluster plays before it is shown, so that it opens with a leader or some data.
+    pub live_start: &'static str,
+    /// A sentence that suggests what to try with the main actions of a live cluster, under `live_params`. May be empty.
     pub live_suggestion: &'static str,
     /// Where the simulation differs from its sources or from real systems: one or two sentences each, shown on the page.
     pub simplifications: &'static [&'static str],
@@ -132,6 +134,7 @@ impl Meta {
             main_actions: &[],
             live_params: &[],
             live_node_numbers: &[],
+            live_start: "",
             live_suggestion: "",
             simplifications: &[],
             keywords: &[],

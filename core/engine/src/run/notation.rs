@@ -29,6 +29,11 @@ pub enum Notation {
 }
 
 impl Notation {
+    /// Returns whether one can follow the system without this notation.
+    pub(super) const fn is_fine(self) -> bool {
+        matches!(self, Self::LogMarks | Self::LogStrip | Self::Details)
+    }
+
     /// Removes the notation, whose name is `term`, from the pictures of one step.
     pub(super) fn hide(self, term: &str, figures: &mut Vec<Figure>, frame: &mut Frame) {
         match self {

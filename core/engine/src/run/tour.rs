@@ -39,6 +39,18 @@ impl Tour {
         Self { params: &[], seed: 1, tempo: 60, steps, notation: &[], charts: &[], recovery_steps: &[] }
     }
 
+    /// Returns whether the tour has notation that a live cluster shows only on request.
+    pub fn has_fine_notation(&self) -> bool {
+        self.notation.iter().any(|(part, _)| part.is_fine())
+    }
+
+    /// Removes that notation from the pictures of one step.
+    pub fn hide_fine_notation(&self, figures: &mut Vec<Figure>, frame: &mut Frame) {
+        for (part, term) in self.notation.iter().filter(|(part, _)| part.is_fine()) {
+            part.hide(term, figures, frame);
+        }
+    }
+
     /// Returns those of the tour's charts that `frame` contains.
     pub fn charts_in<'a>(&self, frame: &'a Frame) -> impl Iterator<Item = &'a Panel> + use<'a> {
         let all = move || frame.overview.iter().chain(frame.nodes.iter().flat_map(|node| &node.view.panels));
@@ -241,30 +253,33 @@ impl TourProgress {
         self.tour
     }
 
-    /// Reconstructs a tour's progress by replaying the run up to its current step, where the session is left. At step 0 the tour
-    /// has not begun.
-    pub fn resumed(tour: &'static Tour, session: &mut Session) -> Self {
-        Self::resumed_with(tour, session, |_, _| {})
-    }
-
-    /// Like [`TourProgress::resumed`]. Whenever a tour step begins, it calls `on_step` with the progress and with the step of the
-    /// run after the tour step's commands.
-    pub fn resumed_with(
+    /// Reconstructs a tour's progress by replaying the run up to its current step, where the session is left.
+    ///
+    /// Several tour steps can stand at one step of the run, so `last` is the number of the tour step that was being read, from 1.
+    /// Whenever a tour step begins, this calls `on_step` with the progress and with the step of the run after the tour step's commands.
+    pub fn resumed(
         tour: &'static Tour,
         session: &mut Session,
+        last: usize,
         mut on_step: impl FnMut(&Self, u64),
     ) -> Self {
-        let mut progress = Self::new(tour);
-        let present = session.present();
-        for step in (0..=present).filter(|_| present > 0) {
+        let (mut progress, present) = (Self::new(tour), session.present());
+        let mut step = 0;
+        while step <= present {
             session.seek(step);
-            let frame = session.frame(&Lens::default());
-            while let Some(commands) = progress.advance(session, &frame) {
-                on_step(&progress, present.min(step + commands.len() as u64));
-                // If a tour step issues commands, the next one can begin only after them.
-                if !commands.is_empty() {
-                    break;
-                }
+            let mut next = progress.clone();
+            let commands = next.advance(session, &session.frame(&Lens::default()));
+            let end = step + commands.as_ref().map_or(0, Vec::len) as u64;
+            // A tour step has not begun if the run lacks its commands.
+            let is_possible = next.told.len() <= last && end <= present;
+            if is_possible {
+                progress = next;
+            }
+            if is_possible && commands.is_some() {
+                on_step(&progress, end);
+                step = end;
+            } else {
+                step += 1;
             }
         }
         progress

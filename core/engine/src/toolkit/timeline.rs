@@ -88,11 +88,11 @@ impl<P: Protocol, V> Period<'_, '_, P, V> {
     }
 }
 
-/// Snapshots in the order of time. There is always at least one, and the last is the current step.
+/// Snapshots in the order of time. There is always at least one, and the last is the present.
 pub struct Timeline<'a, P: Protocol>(pub Vec<Snapshot<'a, P>>);
 
 impl<'a, P: Protocol> Timeline<'a, P> {
-    /// Returns a snapshot from before the first known step, and one after each step.
+    /// Returns a snapshot from before the first known step, one after each step, and one for the present if time has passed since.
     pub fn of(past: &Past<'a, P>) -> Self {
         let mut nodes = first_nodes(past);
         let mut snapshots = vec![Snapshot { at: past.since(), step: None, nodes: nodes.clone() }];
@@ -103,8 +103,12 @@ impl<'a, P: Protocol> Timeline<'a, P> {
             if let Some(command) = &step.command {
                 apply(&mut nodes, command);
             }
-            set_clocks(&mut nodes, step);
+            set_clocks_after(&mut nodes, step);
             snapshots.push(Snapshot { at: step.at, step: Some(step), nodes: nodes.clone() });
+        }
+        if past.steps.last().map_or(past.since(), |step| step.at) < past.now {
+            set_clocks(&mut nodes, past.now, |id| past.nodes.clock_error_us(id));
+            snapshots.push(Snapshot { at: past.now, step: None, nodes });
         }
         Self(snapshots)
     }
@@ -190,7 +194,7 @@ fn first_nodes<'a, P: Protocol>(past: &Past<'a, P>) -> Vec<NodeAt<'a, P>> {
         }
     }
     if let Some(first) = past.steps.first().filter(|_| !past.is_whole_run()) {
-        set_clocks(&mut nodes, first);
+        set_clocks_after(&mut nodes, first);
     }
     nodes
 }
@@ -227,10 +231,13 @@ fn set_cut<P: Protocol>(
     }
 }
 
-fn set_clocks<P: Protocol>(nodes: &mut [NodeAt<'_, P>], step: &PastStep<P>) {
+fn set_clocks_after<P: Protocol>(nodes: &mut [NodeAt<'_, P>], step: &PastStep<P>) {
+    set_clocks(nodes, step.at, |id| step.clock_errors_us.get(id.index()).copied().unwrap_or(0));
+}
+
+fn set_clocks<P: Protocol>(nodes: &mut [NodeAt<'_, P>], at: Time, error_us: impl Fn(NodeId) -> i64) {
     for (index, node) in nodes.iter_mut().enumerate() {
-        let error_us = step.clock_errors_us.get(index).copied().unwrap_or(0);
-        node.clock = LocalTime(step.at.us().saturating_add_signed(error_us));
+        node.clock = LocalTime(at.us().saturating_add_signed(error_us(NodeId::at(index))));
     }
 }
 

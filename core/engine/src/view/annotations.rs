@@ -32,6 +32,8 @@ pub struct Annotations {
     pub step_title: Option<Sentence>,
     /// A label for the timer or command that caused the step, unless the diagram already shows it: `timer: heartbeat`, `user: put x 3`.
     pub step_cause: Option<String>,
+    /// For a system without figures, the sentence that a figure's conclusion would be. May be empty.
+    pub conclusion: String,
 }
 
 impl Annotations {

@@ -177,7 +177,7 @@ rename_fields! {
     view::Occurrence { text } except { step, details };
     view::Example { text } except { id, is_anomaly, step, nodes, subject, data };
 
-    view::Annotations { phases, unsimulated, step_message, step_title, step_cause } except { subject, arrangement, rows, unused, topology_place, links, routine_timers };
+    view::Annotations { phases, unsimulated, step_message, step_title, step_cause, conclusion } except { subject, arrangement, rows, unused, topology_place, links, routine_timers };
     view::UnsimulatedPart { text } except { nodes };
     view::NodeCard { role, epoch, value, counters } except { nickname, replicas, hides_timers, rank, tone, is_byzantine };
     view::Epoch { text } except { tone, is_old };

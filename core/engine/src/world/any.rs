@@ -7,6 +7,7 @@ use crate::base::fingerprint::Fingerprint;
 use crate::base::id::{MessageId, NodeId};
 use crate::base::member::Member;
 use crate::base::quantity::Milli;
+use crate::base::time::Time;
 use crate::kernel::{Flight, Kernel};
 use crate::protocol::declarations::{Declarations, declared};
 use crate::protocol::{Observation, Protocol};
@@ -50,6 +51,13 @@ impl<P: Protocol> AnyWorld for World<P> {
 
     fn snapshot(&self) -> Box<dyn AnyWorld> {
         Box::new(self.clone())
+    }
+
+    fn snapshot_at(&self, time: Time) -> Box<dyn AnyWorld> {
+        let mut later = self.clone();
+        later.kernel.pass_time(time);
+        later.copy_time_to_nodes();
+        Box::new(later)
     }
 
     fn as_any(&self) -> &dyn Any {

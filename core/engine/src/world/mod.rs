@@ -176,10 +176,7 @@ impl<P: Protocol> World<P> {
                 (self.apply_command(command, position), disk_loss)
             }
         };
-        self.nodes.now = Some(self.kernel.now());
-        if P::CHECKS.sees_clocks {
-            self.nodes.set_clocks(self.kernel.clocks());
-        }
+        self.copy_time_to_nodes();
         if self.is_program() {
             self.kernel.settle();
             self.nodes.recovery = self.recovery_after(action);
@@ -189,6 +186,14 @@ impl<P: Protocol> World<P> {
         }
         self.kernel.settle();
         Ok(())
+    }
+
+    /// Lets properties and views read the kernel's time and clocks.
+    fn copy_time_to_nodes(&mut self) {
+        self.nodes.now = Some(self.kernel.now());
+        if P::CHECKS.sees_clocks {
+            self.nodes.set_clocks(self.kernel.clocks());
+        }
     }
 
     /// Returns whether the protocol is a program. Its properties can read [`Nodes::recovery`], which any step may change.

@@ -1,4 +1,4 @@
-//! Reads a program's `mainActions`: the buttons that its live cluster always offers.
+//! Reads a program's `mainActions`, the buttons that its live cluster always offers, and its `liveStart`.
 
 use super::operations::DeclaredOperation;
 use crate::reader::{Reader, leaked};
@@ -33,6 +33,11 @@ pub(super) fn read(
     let is_new = |at: usize| actions[..at].iter().all(|other| other.label != actions[at].label);
     all.require((0..actions.len()).all(is_new), "a different label for each action")?;
     Ok(leaked(actions))
+}
+
+/// Reads the lines that the live cluster plays before it is shown.
+pub(super) fn live_start(own: &Reader<'_>) -> Result<&'static str, String> {
+    Ok(if own.is_given() { own.string()?.to_owned().leak() } else { "" })
 }
 
 fn action(own: &Reader<'_>, ids: &[&'static str], groups: &[&str]) -> Result<MainAction, String> {

@@ -105,6 +105,8 @@ pub(crate) struct Definition {
     pub(crate) questions: Option<String>,
     pub(crate) main_actions: &'static [MainAction],
     pub(crate) live_params: params::Values,
+    pub(crate) live_start: &'static str,
+    pub(crate) live_suggestion: &'static str,
 }
 
 impl Definition {
@@ -179,6 +181,8 @@ impl Definition {
             questions: keys.read("questions", about::questions)?,
             main_actions: &[],
             live_params: keys.read("liveParams", |all| params::values(all, params))?,
+            live_start: keys.read("liveStart", main_actions::live_start)?,
+            live_suggestion: keys.read("liveSuggestion", |own| own.prose_or(""))?,
         };
         let roles = definition.roles.iter().map(String::as_str);
         let groups = Vec::from_iter(roles.chain(names(&definition.nodes)));

@@ -111,7 +111,8 @@ impl Drawing {
             named_dot(frame, &geometry).map(|id| dot_name(&frame.nodes[id.index()], &geometry).bounds()),
         );
         // The step's label avoids the positions that the arrowheads have at the time of the step.
-        let heads = flights.iter().map(|flight| head_area(flight.route.at(frame.now.us() as f64)));
+        let step_us = frame.last.as_ref().map_or(frame.now, |step| step.at).us() as f64;
+        let heads = flights.iter().map(|flight| head_area(flight.route.at(step_us)));
         let mut taken: Vec<Rect> = heads.chain(obstacles).collect();
         let step_arrow = frame.annotations.step_message.as_ref().filter(|_| tells_step).map(|message| {
             let color = story.message_color(meta, message.kind, message.look);

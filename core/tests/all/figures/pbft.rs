@@ -90,7 +90,7 @@ fn the_normal_case_is_figure_1_of_the_paper() {
 #[test]
 fn equivocation_alone_is_not_a_violation() {
     let figure = figure("equivocating-primary", 41);
-    assert_eq!(figure.conclusion, "n1 equivocated: it proposed B to n2 but A to n3.");
+    assert_eq!(figure.conclusion, "n1 lied (equivocated): it proposed B to n2 but A to n3.");
     assert!(!figure.is_harmful);
 }
 
@@ -326,7 +326,7 @@ fn a_forwarded_pre_prepare_does_not_hide_the_one_from_the_primary() {
     session.seek(30);
     assert_eq!(
         session.figures()[0].conclusion,
-        "n1 equivocated: n2 got the request as sequence number 2, not 1."
+        "n1 lied (equivocated): n2 got the request as sequence number 2, not 1."
     );
 }
 

@@ -37,7 +37,7 @@ pub fn Toolbar() -> Html {
         Selection::Node(id) => scene.node_name(id),
         Selection::Message(id) => format!("message {id}"),
         Selection::Link(from, to) => format!("link {} – {}", scene.node_name(from), scene.node_name(to)),
-        Selection::Nothing | Selection::Step(_) => return Html::default(),
+        Selection::Nothing | Selection::Step => return Html::default(),
     };
     let lies = lies::lie_menu(&scene);
     let is_task = scene.permissions.is_task();

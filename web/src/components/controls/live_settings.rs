@@ -19,7 +19,7 @@ const SIZES_MAX: usize = 15;
 pub(super) fn LiveSettings() -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());
     let meta = run.entry.meta;
-    let factor = run.live_factor.unwrap_or(1.0);
+    let factor = run.live.as_ref().map_or(1.0, |live| live.factor);
     // A size that is one of the switches already has a list above the picture.
     let size = meta.params.iter().find(|spec| spec.id == SIZE && !meta.switches.contains(&SIZE));
     let size_list = |spec: &'static ParamSpec| {

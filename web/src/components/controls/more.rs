@@ -10,6 +10,7 @@ use crate::state::{
     use_dispatcher, use_layout, use_query, use_run, use_settings,
 };
 use crate::ui::{Button, Icon, Menu, Select, SelectProps};
+use playground_engine::tour::Tour;
 use yew::prelude::*;
 
 /// Properties of [`MoreControls`].
@@ -36,6 +37,12 @@ pub(super) fn MoreControls(&MoreControlsProps { is_full }: &MoreControlsProps) -
             if run.is_live() {
                 <Button class="next" icon={Icon::Next} label="Next event" description="skip to the next key event (Shift →)"
                     onclick={dispatcher.callback(RunAction::NextEvent)} />
+            }
+            if let Some(live) = run.live.as_ref().filter(|_| run.entry.meta.tour.is_some_and(Tour::has_fine_notation)) {
+                <button type="button" class="button notation" aria-pressed={live.shows_notation.to_string()}
+                    onclick={dispatcher.callback(RunAction::ShowNotation(!live.shows_notation))}>
+                    { "All notation" }
+                </button>
             }
             if is_full {
                 <BranchSelect />

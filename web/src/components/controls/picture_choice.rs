@@ -37,7 +37,10 @@ pub fn PictureChoice() -> Html {
 
 /// Returns the picture to show for the user's choice. A system without figures has the topology in their place.
 pub fn shown_picture(run: &RunState, layout: &Layout) -> MainPicture {
-    match layout.picture {
+    // One column has no room for the topology beside a figure, and a live cluster must show its nodes and their faults.
+    let default =
+        if run.is_live() && layout.is_column() { MainPicture::Topology } else { MainPicture::Figure };
+    match layout.picture.unwrap_or(default) {
         MainPicture::Debugger if has_debugger(run, layout) => MainPicture::Debugger,
         MainPicture::Debugger | MainPicture::Figure if run.figures.is_empty() => MainPicture::Topology,
         MainPicture::Debugger => MainPicture::Figure,

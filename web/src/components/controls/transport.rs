@@ -43,7 +43,14 @@ pub fn Transport(TransportProps { children }: &TransportProps) -> Html {
         track: children.clone(),
         step: run.frame.step,
         head: run.frame.head,
-        time: html! { <Clock painter={run.painter.clone()} /> },
+        time: html! {
+            // A live cluster has frames between its steps, so the clock agrees with the figures.
+            if run.is_live() {
+                <span class="when" id="when" translate="no">{ run.frame.now.short().to_string() }</span>
+            } else {
+                <Clock painter={run.painter.clone()} />
+            }
+        },
         settings: html! { if has_settings { <LiveSettings /> } },
         end,
         more: (controls == Controls::Full || controls == Controls::Min && !is_compact)

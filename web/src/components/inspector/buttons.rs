@@ -15,7 +15,7 @@ pub(super) fn cause_button(dispatcher: &Dispatcher, step: u64) -> Html {
     let dispatcher = dispatcher.clone();
     let onclick = move |_| {
         dispatcher.send(RunAction::Seek(step));
-        dispatcher.send(LayoutAction::Select(Selection::Step(step)));
+        dispatcher.send(LayoutAction::Select(Selection::Step));
     };
     html! { <button class="button" type="button" {onclick}>{ format!("Go to its cause, step {step}") }</button> }
 }

@@ -18,7 +18,7 @@ pub fn SelectionDetails() -> Html {
         Selection::Node(id) => node_details(scene, id),
         Selection::Message(id) => html! { <MessageDetails {scene} {id} /> },
         Selection::Link(from, to) => link_details(&scene, from, to),
-        Selection::Step(number) => html! { <StepDetails {scene} {number} /> },
+        Selection::Step => html! { <StepDetails {scene} /> },
         Selection::Nothing => nothing_selected(),
     }
 }

@@ -1,4 +1,4 @@
-//! The details of a selected step.
+//! The details of the step that the page tells.
 
 use super::buttons::{cause_button, seek_button};
 use super::card::DetailsCard;
@@ -11,14 +11,12 @@ use yew::prelude::*;
 pub(super) struct StepDetailsProps {
     /// The current scene.
     pub scene: Scene,
-    /// The number of the step.
-    pub number: u64,
 }
 
 /// What happened in a step, what caused it, and every rule that fired.
 #[component]
 pub(super) fn StepDetails(props: &StepDetailsProps) -> Html {
-    let (scene, number) = (&props.scene, props.number);
+    let (scene, number) = (&props.scene, props.scene.narrated_frame.step);
     let dispatcher = &scene.dispatcher;
     let step = scene.session.borrow_mut().steps(number..number + 1).pop();
     // The author of a program needs the message's type, but a reader knows only the pictures.
@@ -38,7 +36,7 @@ pub(super) fn StepDetails(props: &StepDetailsProps) -> Html {
                 </div>
                 { step.shown_whys(scene.meta.is_built_in_program()).iter().map(|why| reason(why, scene)).collect::<Html>() }
             } else {
-                <p>{ "The run has not reached this step." }</p>
+                <p>{ "Nothing has happened yet." }</p>
             }
         </DetailsCard>
     }

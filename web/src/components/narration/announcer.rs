@@ -1,6 +1,7 @@
 //! Announces steps to screen readers.
 
 use super::step_summary::summary_sentence;
+use crate::playback::summary::is_routine;
 use crate::state::Scene;
 use crate::ui::dom;
 use yew::prelude::*;
@@ -41,7 +42,8 @@ impl Announcement {
         let frame = &scene.narrated_frame;
         let is_marked = frame.last.as_ref().is_some_and(|step| !step.marks.is_empty());
         let interval_ms = if is_marked { MARKED_STEP_INTERVAL_MS } else { INTERVAL_MS };
-        let is_due = frame.step != self.step && self.at_ms.is_none_or(|at_ms| now_ms - at_ms >= interval_ms);
+        let is_news = frame.step != self.step && (is_marked || !frame.last.as_ref().is_some_and(is_routine));
+        let is_due = is_news && self.at_ms.is_none_or(|at_ms| now_ms - at_ms >= interval_ms);
         if scene.playing && frame.last.is_none() {
             // The sentence about step 0 would ask the user to press Play.
             self.text.clear();

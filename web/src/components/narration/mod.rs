@@ -4,6 +4,7 @@ mod about;
 mod announcer;
 mod caption;
 mod findings;
+mod live_summary;
 mod ribbon;
 mod step_summary;
 mod suggestions;

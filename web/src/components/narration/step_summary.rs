@@ -2,29 +2,35 @@
 
 use super::caption::{Caption, has_ended};
 use super::findings::outcome;
+use super::live_summary::LiveSummary;
 use super::terms::with_terms;
-use crate::playback::summary::{is_routine, live_status, sentence, start_hint};
+use crate::playback::summary::{is_routine, sentence, start_hint};
 use crate::state::{LayoutAction, RunState, Scene, Selection, use_layout, use_query, use_run, use_scene};
 use playground_engine::action::Command;
-use playground_engine::view::{Frame, Idle, Sentence, Span, StepView};
+use playground_engine::view::{Frame, Sentence, Span, StepView};
 use playground_scene::stage::compact;
 use std::rc::Rc;
 use yew::prelude::*;
+
+/// What the page says under the main picture.
+#[component]
+pub fn StepSummary() -> Html {
+    if use_run().is_live() {
+        html! { <LiveSummary /> }
+    } else {
+        html! { <StepSentence /> }
+    }
+}
 
 /// The sentence about the narrated step, or about what went wrong in that step, with a button that opens all of its reasons.
 ///
 /// A frame has no side panel, so at the start and the end of a run the caption is here.
 #[component]
-pub fn StepSummary() -> Html {
+fn StepSentence() -> Html {
     let (run, scene, query) = (use_run(), use_scene(), use_query());
     let (frame, is_narrow) = (&scene.narrated_frame, use_layout().is_narrow);
     let (is_at_start, is_lesson) = (is_at_scenario_start(&run), run.shown_lesson().is_some());
-    let status = if run.is_live() && frame.last.is_none() {
-        Some(live_status(run.entry, &run.frame, run.playing))
-    } else {
-        before_wait(&run).or_else(|| status_text(&run, is_at_start, is_narrow))
-    };
-    let is_waiting = run.is_live() && status.is_none() && run.frame.idle == Some(Idle::NothingPending);
+    let status = before_wait(&run).or_else(|| status_text(&run, is_at_start, is_narrow));
     let step = frame.last.as_ref().filter(|step| status.is_none() && !step.whys.is_empty());
     // A tour reports no findings, and the findings belong to the main run.
     let has_findings = run.tour.is_none() && Rc::ptr_eq(&run.frame, &scene.frame);
@@ -42,7 +48,6 @@ pub fn StepSummary() -> Html {
     let has_caption = query.embed && !is_lesson && (is_at_start || has_ended(&run));
     // An embedded scenario opens with its story alone, which says what will happen.
     let has_sentence = !has_caption || !is_at_start && status.is_none();
-    let step = step.filter(|_| has_sentence);
     html! {
         <section class="why" aria-label="What just happened, and why">
             <p {class} hidden={!has_sentence}>
@@ -57,18 +62,23 @@ pub fn StepSummary() -> Html {
                     { for sentence.0.iter().map(|span| sentence_part(&scene, span)) }
                 }
             </p>
-            if let Some(step) = step {
-                <button type="button" class="quiet why-more" title="The rules that fired in this step, and their conditions"
-                    onclick={scene.dispatcher.callback(LayoutAction::Select(Selection::Step(step.step)))}>
-                    { "Why?" }
-                </button>
-            }
+            { why_button(&scene, step.is_some() && has_sentence) }
             if has_caption {
                 <Caption />
-            } else if is_waiting {
-                <p class="why-note">{ live_status(run.entry, &run.frame, run.playing) }</p>
             }
         </section>
+    }
+}
+
+/// Renders the button that opens the reasons of the displayed step, if `is_shown`.
+pub(super) fn why_button(scene: &Scene, is_shown: bool) -> Html {
+    html! {
+        if is_shown {
+            <button type="button" class="quiet why-more" title="The rules that fired in this step, and their conditions"
+                onclick={scene.dispatcher.callback(LayoutAction::Select(Selection::Step))}>
+                { "Why?" }
+            </button>
+        }
     }
 }
 
@@ -76,6 +86,9 @@ pub fn StepSummary() -> Html {
 pub fn plain_summary(run: &RunState) -> String {
     match run.scenario.filter(|_| is_at_scenario_start(run) && run.shown_lesson().is_none()) {
         Some(scenario) => compact::story(scenario.caption),
+        None if let Some(live) = run.live.as_ref().filter(|live| !live.narration.present.is_empty()) => {
+            live.narration.present.clone()
+        }
         None if run.frame.last.is_none() => "Nothing has happened yet.".into(),
         None => outcome(&run.findings, run.frame.step)
             .map_or_else(|| summary_sentence(&run.frame).plain(), |text| text + "."),

@@ -8,6 +8,7 @@ use crate::components::narration::StoryLine;
 use crate::components::spacetime::Scrubber;
 use crate::navigation::query::{Controls, PanelName, Query};
 use crate::state::{RunAction, RunState, is_plain_simulator, use_dispatcher, use_layout, use_query, use_run};
+use playground_course::live::suggestion;
 use yew::prelude::*;
 
 /// The footer.
@@ -27,10 +28,11 @@ pub(super) fn Footer() -> Html {
                     if is_plain {
                         <StoryLine>
                             <div>
-                                if run.is_live() && !run.entry.meta.live_suggestion.is_empty() {
-                                    <p><b>{ "Try this: " }</b>{ run.entry.meta.live_suggestion }</p>
+                                if let Some(text) = suggestion(run.entry, &run.recipe).filter(|_| run.is_live()) {
+                                    <p><b>{ "Try this: " }</b>{ text }</p>
+                                } else {
+                                    { nothing_selected() }
                                 }
-                                { nothing_selected() }
                             </div>
                         </StoryLine>
                     }

@@ -48,7 +48,7 @@ pub(super) fn is_folded(run: &RunState, layout: &Layout) -> bool {
 #[component]
 pub(super) fn Side(&SideProps { is_lab }: &SideProps) -> Html {
     let (layout, query, dispatcher) = (use_layout(), use_query(), use_dispatcher());
-    let is_step = matches!(layout.selection, Selection::Step(_));
+    let is_step = matches!(layout.selection, Selection::Step);
     let shows_selection =
         layout.shows_selection() && (is_step || query.shows(PanelName::State, !query.embed));
     let node = use_reveal(&layout);
@@ -97,7 +97,7 @@ fn use_reveal(layout: &Layout) -> NodeRef {
         }
     });
     let panel = node.clone();
-    use_change((layout.panel, matches!(layout.selection, Selection::Step(_))), move |opened| {
+    use_change((layout.panel, matches!(layout.selection, Selection::Step)), move |opened| {
         match panel.cast::<Element>().filter(|_| is_column) {
             Some(_) if matches!(opened, (SidePanel::Closed | SidePanel::Run, false)) => {
                 dom::scroll_page_to(0.0)

@@ -247,7 +247,7 @@ pub(super) fn selected_subject(selection: Selection) -> Option<Subject> {
         Selection::Node(id) => Some(Subject::Node(id)),
         Selection::Message(id) => Some(Subject::Message(id)),
         Selection::Link(a, b) => Some(Subject::Link(a, b)),
-        Selection::Nothing | Selection::Step(_) => None,
+        Selection::Nothing | Selection::Step => None,
     }
 }
 

@@ -87,7 +87,7 @@ fn anchor(selection: Selection, Drawing { geometry, routes, .. }: &Drawing, now_
             let (a, b) = (geometry.spot(from)?.center, geometry.spot(to)?.center);
             Some(Rect::around(a.lerp(b, 0.5), 24.0, 24.0))
         }
-        Selection::Nothing | Selection::Step(_) => None,
+        Selection::Nothing | Selection::Step => None,
     }
 }
 

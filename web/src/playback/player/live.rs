@@ -16,9 +16,14 @@ impl Player {
         self.live_factor = factor;
     }
 
-    /// Plays if the run is a live cluster, unless the user prefers reduced motion.
+    /// Shows or hides the finer notation of a live cluster's figures.
+    pub fn show_notation(&mut self, is_shown: bool) {
+        self.run.show_notation(is_shown);
+    }
+
+    /// Plays if the run is a live cluster that is not paused, unless the user prefers reduced motion.
     pub fn start_if_live(&mut self) {
-        if self.run.is_live() && !self.reduced_motion {
+        if self.run.live.as_ref().is_some_and(|live| !live.is_paused) && !self.reduced_motion {
             self.play();
         }
     }
@@ -45,13 +50,11 @@ impl Player {
             .then_some(Command::Wait { by_us })
     }
 
-    /// Lets a live cluster go on after the user's commands, with a sentence about the last command. A paused cluster stays paused.
+    /// Lets a live cluster go on after the user's commands, if it was waiting for the user. A paused cluster stays paused.
     pub(super) fn continue_live(&mut self, was_idle: bool) {
-        if was_idle {
+        if was_idle || self.run.live.as_ref().is_some_and(|live| live.waits_for_user) {
+            self.run.set_paused(false);
             self.start_if_live();
-        }
-        if self.run.is_live() && self.playing {
-            self.driver.narrate_current_step(&self.run);
         }
     }
 }

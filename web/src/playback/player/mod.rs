@@ -68,6 +68,7 @@ impl Player {
     pub fn new(run: Run, speed: Speed, reduced_motion: bool, on_frame: Callback<f64>) -> Self {
         let mut player = Self {
             tour: Tour::resume(&run),
+            is_reading: run.tour_screen.is_some(),
             run,
             driver: Driver::new(on_frame),
             painter: Painter::default(),
@@ -76,7 +77,6 @@ impl Player {
             speed,
             live_factor: 1.0,
             reduced_motion,
-            is_reading: false,
             events: Vec::new(),
         };
         player.show_tour_notation();
@@ -141,6 +141,7 @@ impl Player {
 
     /// Starts playing; a run that is still loading starts once it has loaded.
     pub fn play(&mut self) {
+        self.run.set_paused(false);
         if self.run.is_opening() {
             self.plays_when_loaded = true;
             return;
@@ -172,6 +173,7 @@ impl Player {
 
     /// Pauses. A run that is still loading goes on loading, since stopping would cut it short.
     pub fn pause(&mut self) {
+        self.run.set_paused(true);
         self.plays_when_loaded = false;
         if self.run.is_opening() {
             return;
@@ -269,14 +271,18 @@ impl Player {
         let replaced = std::mem::replace(&mut self.run, run);
         self.events.clear();
         self.tour = Tour::resume(&self.run);
-        self.is_reading = false;
+        self.is_reading = self.run.tour_screen.is_some();
+        if replaced.entry.meta.slug != self.run.entry.meta.slug {
+            self.live_factor = 1.0;
+        }
         self.show_tour_notation();
         self.show_current_step();
         replaced
     }
 
     fn on_animation_frame(&mut self, wall_ms: f64) -> bool {
-        let chosen = self.run.live_speed.map_or(self.speed, |normal| Speed::Clock(normal * self.live_factor));
+        let chosen =
+            self.run.live.as_ref().map_or(self.speed, |live| Speed::Clock(live.speed * self.live_factor));
         let speed = match self.tour.as_ref().map_or(chosen, |tour| tour.speed(self.reduced_motion)) {
             // A story would stop at each of a thousand nodes that hear the same news.
             Speed::Story(factor) if self.run.is_large_cluster() => Speed::Clock(factor * LARGE_CLUSTER_SPEED),
@@ -340,6 +346,8 @@ impl Player {
         self.finish_movement();
         self.driver.stop();
         self.playing = false;
+        self.run.set_paused(true);
+        self.run.set_live_time(None);
         let had_later_commands = self.later_command_count() > 0;
         let result = go(&mut self.run);
         self.after_jump();

@@ -4,11 +4,12 @@ use super::{Run, Zoom};
 use crate::playback::marks::thinned;
 use crate::playback::throttle::{LIVE_WAIT_FACTOR, RenderThrottle, WAIT_FACTOR};
 use crate::ui::dom;
-use playground_engine::session::Session;
 use playground_engine::tour::TourProgress;
 use playground_engine::view::{Frame, Lens};
 use std::rc::Rc;
 
+/// The wall time after which a live cluster gets a new frame although it has taken no step, in milliseconds.
+const LIVE_FRAME_MS: f64 = 200.0;
 /// The most messages that the space-time diagram shows.
 const DIAGRAM_MESSAGES_MAX: usize = 1_500;
 /// A run is divided into this many intervals, each of which shows at most one mark.
@@ -27,7 +28,7 @@ impl Run {
         let previous = step.checked_sub(1).map(|previous| {
             let mut session = self.session.borrow_mut();
             session.seek(previous);
-            let frame = self.build_frame(&session, true);
+            let frame = session.frame(&self.lens(true));
             session.seek(step);
             Rc::new(frame)
         });
@@ -42,13 +43,15 @@ impl Run {
     }
 
     /// Captures a frame during playback, and returns whether it did: only after new steps, and if the throttle allows it.
+    /// A live cluster also gets frames between its steps.
     ///
     /// The frame has no node panels. The inspector asks the session for those of the selected node.
     pub fn capture_frame_if_due(&mut self) -> bool {
         let wait_factor =
             if self.is_live() && !self.is_large_cluster() { LIVE_WAIT_FACTOR } else { WAIT_FACTOR };
         let is_due = self.throttle.is_due(dom::wall_ms(), wait_factor);
-        if self.is_frame_current() || !is_due {
+        let is_old = self.is_live() && self.throttle.is_older_than(dom::wall_ms(), LIVE_FRAME_MS);
+        if self.is_frame_current() && !is_old || !is_due {
             return false;
         }
         self.capture(false);
@@ -75,6 +78,7 @@ impl Run {
     pub fn set_tour_progress(&mut self, progress: Option<&TourProgress>) {
         if self.tour_progress.as_ref().map(TourProgress::place) != progress.map(TourProgress::place) {
             self.tour_progress = progress.cloned();
+            self.tour_screen = progress.map(|progress| progress.place().0).filter(|screen| *screen > 0);
             self.capture_frame();
         }
     }
@@ -111,6 +115,7 @@ impl Run {
         {
             step.title = title;
         }
+        self.narrate_live(&mut figures);
         self.figures = Rc::new(figures);
     }
 
@@ -131,8 +136,9 @@ impl Run {
 
     /// Updates the frame, the findings, the time window and the marks, and returns the old frame.
     fn replace_frame(&mut self, with_panels: bool) -> Rc<Frame> {
-        let session = self.session.borrow();
-        let frame = Rc::new(self.build_frame(&session, with_panels));
+        let mut session = self.session.borrow_mut();
+        let time = self.live.as_ref().and_then(|live| live.time).unwrap_or(session.now());
+        let frame = Rc::new(session.frame_at(time, &self.lens(with_panels)));
         self.findings = Rc::new(session.findings());
         self.window.follow(frame.now);
         let marks_version = (frame.head, session.marks().len());
@@ -144,9 +150,9 @@ impl Run {
         std::mem::replace(&mut self.frame, frame)
     }
 
-    fn build_frame(&self, session: &Session, with_panels: bool) -> Frame {
+    fn lens(&self, with_panels: bool) -> Lens {
         // A tour's conditions read the panels.
         let lens = Lens { panels: with_panels || self.has_tour, ..Lens::default() };
-        session.frame(&if self.is_large_cluster() { Lens::BARE } else { lens })
+        if self.is_large_cluster() { Lens::BARE } else { lens }
     }
 }

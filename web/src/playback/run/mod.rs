@@ -1,17 +1,18 @@
 //! An open run: its session, and the frames that the page shows of it.
 
 mod frames;
+mod live;
 mod restoration;
 mod stops;
 mod window;
 
+pub use live::{Live, Narration};
 pub use window::{TimeWindow, Zoom};
 
 use super::throttle::RenderThrottle;
 use super::{Seek, SharedSession};
 use crate::protocols;
 use crate::ui::dom;
-use playground_course::live;
 use playground_engine::action::Command;
 use playground_engine::entry::{Entry, OpenError};
 use playground_engine::recipe::{LENGTH_MAX, LINK_CHARS_MAX, Recipe};
@@ -60,10 +61,12 @@ pub struct Run {
     pub switched_from: Option<Box<(Recipe, Recipe)>>,
     /// Whether a tour guides through the run.
     pub has_tour: bool,
+    /// The number of that tour's screen, from 1, if it is known.
+    pub tour_screen: Option<usize>,
     /// The progress of that tour, which decides what the pictures hide.
     tour_progress: Option<TourProgress>,
-    /// For a live cluster, its normal speed in simulated seconds per second. A live cluster has no scenario and no story.
-    pub live_speed: Option<f64>,
+    /// What only a live cluster has. A live cluster has no scenario and no story.
+    pub live: Option<Live>,
     /// Whether saved branches could not be restored, and the user has not been told yet.
     pub has_lost_branches: bool,
     /// The recipe of the current branch, as of the last command or pause.
@@ -171,8 +174,9 @@ impl Run {
             switched_from: None,
             aliases: Rc::default(),
             has_tour: false,
+            tour_screen: None,
             tour_progress: None,
-            live_speed: None,
+            live: None,
             has_lost_branches: false,
             recipe: Rc::new(session.recipe()),
             frame: Rc::new(frame),
@@ -204,18 +208,6 @@ impl Run {
             self.story = Some(StepRange { start: self.measured_from, ..story });
             self.seek(self.measured_from);
         }
-    }
-
-    /// Makes this run a live cluster, which plays by the clock and never stops by itself while an event is pending.
-    #[must_use]
-    pub fn into_live(self) -> Self {
-        let live_speed = Some(live::speed(&self.session.borrow()));
-        Self { live_speed, scenario: None, scenario_steps: None, story: None, measured_from: 0, ..self }
-    }
-
-    /// Returns whether the run is a live cluster.
-    pub fn is_live(&self) -> bool {
-        self.live_speed.is_some()
     }
 
     /// Returns whether the run has more than [`LARGE_CLUSTER_NODES`] nodes.
@@ -268,7 +260,8 @@ impl Run {
             steps.filter(|step| *step >= forked_at).collect()
         } else {
             // A program's run is opened from a link even if it is a scenario, or a test has found it.
-            let is_given = self.scenario.is_some() || protocols::is_user_program(self.entry.meta.slug);
+            let is_given =
+                self.scenario.is_some() || self.is_live() || protocols::is_user_program(self.entry.meta.slug);
             steps.skip(if is_given { self.initial_commands } else { 0 }).collect()
         }
     }
@@ -280,6 +273,7 @@ impl Run {
 
     /// Takes one step. Returns `false` if nothing can happen by itself.
     pub fn step(&mut self) -> bool {
+        self.set_live_time(None);
         let has_moved = self.session.borrow_mut().step();
         self.capture_frame();
         self.recipe = Rc::new(self.session.borrow().recipe());
@@ -295,6 +289,7 @@ impl Run {
 
     /// Goes to a step. If that takes long, [`Run::pending_seek`] is still under way on return.
     pub fn seek(&mut self, step: u64) {
+        self.set_live_time(None);
         self.pending_seek = Some(Seek::to(step));
         if !self.advance_seek(BLOCKING_SEEK_MS) {
             self.capture_progress_frame();
@@ -359,6 +354,7 @@ impl Run {
 
     /// Switches to another branch.
     pub fn switch_branch(&mut self, branch: usize) {
+        self.set_live_time(None);
         self.session.borrow_mut().switch(branch);
         self.refresh();
     }

@@ -53,6 +53,8 @@ pub enum RunAction {
     SetSpeed(Speed),
     /// Sets the factor on the normal speed of a live cluster.
     SetLiveFactor(f64),
+    /// Shows or hides the finer notation of a live cluster's figures.
+    ShowNotation(bool),
     /// Takes one of the system's main actions.
     Take(MainAction),
     /// Applies the user's commands, in order.

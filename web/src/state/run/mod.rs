@@ -20,7 +20,8 @@ use crate::playback::lesson::{LabState, LessonState, Mode};
 use crate::playback::presentation::PresentationView;
 use crate::playback::speed::Speed;
 use crate::playback::tour::TourView;
-use crate::playback::{Painter, Seek, SharedSession, StepRange, TimeWindow};
+use crate::playback::{Narration, Painter, Seek, SharedSession, StepRange, TimeWindow};
+use playground_course::address;
 use playground_engine::entry::Entry;
 use playground_engine::recipe::Recipe;
 use playground_engine::scenario::Scenario;
@@ -95,8 +96,8 @@ pub struct RunState {
     pub lesson_loading: Option<LessonLoading>,
     /// The downloads after which another run or a presentation opens, if any.
     pub awaited_downloads: Option<Downloads>,
-    /// For a live cluster, the factor on its normal speed; `None` for any other run.
-    pub live_factor: Option<f64>,
+    /// What only a live cluster has.
+    pub live: Option<LiveView>,
     /// Whether time runs.
     pub playing: bool,
     /// The chosen speed.
@@ -108,6 +109,19 @@ pub struct RunState {
     /// Counts the snapshots, so that they are cheap to compare.
     version: u64,
     controller: Rc<RefCell<Controller>>,
+}
+
+/// A snapshot of a live cluster.
+#[derive(Clone)]
+pub struct LiveView {
+    /// The factor on the normal speed.
+    pub factor: f64,
+    /// Whether the cluster has not played yet, because the system does its work only once.
+    pub waits_for_user: bool,
+    /// Whether the figures have all their notation.
+    pub shows_notation: bool,
+    /// What the page says about the frame.
+    pub narration: Rc<Narration>,
 }
 
 impl RunState {
@@ -126,7 +140,7 @@ impl RunState {
 
     /// Returns whether the run is a live cluster.
     pub fn is_live(&self) -> bool {
-        self.live_factor.is_some()
+        self.live.is_some()
     }
 
     /// Returns the JavaScript program that this run executes; `None` for a protocol written in Rust.
@@ -139,12 +153,20 @@ impl RunState {
         fragment::of_session(&self.session.borrow(), self.target_step)
     }
 
+    /// Returns the fragment that opens the screen. A live cluster opens paused, at the displayed time.
+    pub fn screen_fragment(&self) -> String {
+        let time = Some(self.frame.now).filter(|time| *time > self.session.borrow().now());
+        let mode =
+            if self.is_live() { address::Mode::Live { time, is_paused: true } } else { address::Mode::Plain };
+        format!("{}{mode}", self.fragment())
+    }
+
     /// Returns the address of the full page at the current step. During a task, that is the link to hand in.
     pub fn url(&self) -> String {
         let Some((state, task)) = self.shown_lesson().and_then(|state| Some((state, state.active_task()?)))
         else {
             let query = if self.lesson.is_some() { String::new() } else { location::question_query() };
-            return format!("{}{query}#{}", location::base_url(), self.fragment());
+            return format!("{}{query}#{}", location::base_url(), self.screen_fragment());
         };
         lesson::hand_in_url(state, task, &self.fragment(), &|node| self.session.borrow().name(node))
     }
@@ -193,7 +215,12 @@ impl RunState {
             can_present: controller.can_present(),
             lesson_loading: controller.lesson_loading().cloned(),
             awaited_downloads: controller.awaited_downloads().cloned(),
-            live_factor: run.is_live().then(|| player.live_factor()),
+            live: run.live.as_ref().map(|live| LiveView {
+                factor: player.live_factor(),
+                waits_for_user: live.waits_for_user,
+                shows_notation: live.shows_notation,
+                narration: live.narration.clone(),
+            }),
             playing: player.is_playing(),
             speed: player.speed(),
             painter: player.painter().clone(),

@@ -5,7 +5,7 @@
 use crate::{catalogue, checked};
 use playground_core::fingerprint::Fingerprint;
 use playground_core::session::Session;
-use playground_course::address::Address;
+use playground_course::address::{Address, Mode};
 use playground_course::slides::Deck;
 use playground_exercise::{Exercise, Link};
 
@@ -26,7 +26,11 @@ fn a_live_address_opens_the_same_run_at_its_step() {
         assert_eq!(Address::parse(name).unwrap().open(catalogue()).unwrap().session.length(), 0, "{name}");
         let address = Address::parse(address).unwrap();
         let mut session = address.open(catalogue()).unwrap().session;
-        assert_eq!((address.is_live, address.step), (true, Some(session.length())), "{name}");
+        assert_eq!(
+            (address.mode, address.step),
+            (Mode::Live { time: None, is_paused: false }, Some(session.length())),
+            "{name}"
+        );
         assert_eq!(events(&mut session), wanted, "{name}");
     }
 }

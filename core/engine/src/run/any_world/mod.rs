@@ -33,6 +33,8 @@ pub(crate) trait AnyWorld: Send + Sync {
     fn shared_roster(&self) -> Arc<[Member]>;
     fn kernel(&self) -> &Kernel;
     fn snapshot(&self) -> Box<dyn AnyWorld>;
+    /// Returns a copy for drawing, in which `time` has come without a step. `time` must not lie beyond the next event.
+    fn snapshot_at(&self, time: Time) -> Box<dyn AnyWorld>;
     fn as_any(&self) -> &dyn Any;
     #[cfg(feature = "testing")]
     fn as_any_mut(&mut self) -> &mut dyn Any;

@@ -29,8 +29,12 @@ impl Session {
     }
 
     /// Returns the current step's figures, and annotates `frame`, which must be the current frame: fills in the cards of its nodes,
-    /// the labels and looks of its messages, and [`Frame::annotations`].
+    /// the labels and looks of its messages, and [`Frame::annotations`]. All of these show the frame's time.
     pub fn illustrate(&mut self, frame: &mut Frame) -> Vec<Figure> {
+        self.read_at(frame.now, |session| session.illustrate_now(frame))
+    }
+
+    fn illustrate_now(&mut self, frame: &mut Frame) -> Vec<Figure> {
         frame.annotate_with_defaults();
         let command =
             frame.step.checked_sub(1).and_then(|before| self.current_branch().command_after(before));

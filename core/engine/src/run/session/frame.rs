@@ -35,6 +35,25 @@ impl Session {
         self.names.with_story_names(self.build_frame(lens, true))
     }
 
+    /// Returns the frame of the current step as it is at `time`, while the run waits for its next step.
+    ///
+    /// A time before the current step counts as that step's time, and a time after the next step as the next step's.
+    pub fn frame_at(&mut self, time: Time, lens: &Lens) -> Frame {
+        self.read_at(time, |session| session.frame(lens))
+    }
+
+    /// Calls `read`, which must take no step, while the session's world is a copy at `time`. See [`Session::frame_at`].
+    pub(super) fn read_at<T>(&mut self, time: Time, read: impl FnOnce(&mut Self) -> T) -> T {
+        let Some(time) = self.next_at().map(|next| time.min(next)).filter(|time| *time > self.now()) else {
+            return read(self);
+        };
+        let later = self.world.snapshot_at(time);
+        let world = std::mem::replace(&mut self.world, later);
+        let result = read(self);
+        self.world = world;
+        result
+    }
+
     /// Returns a frame that is cheap to build, for searches. It uses [`Lens::BARE`] and has no story names.
     ///
     /// Message summaries are empty, because computing a summary may run a program's JavaScript.

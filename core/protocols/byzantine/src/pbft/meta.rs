@@ -104,7 +104,14 @@ pub(super) const META: Meta = Meta {
         MainAction::crash("Crash the primary").at("primary"),
         MainAction::PARTITION.at("primary"),
     ],
-    live_suggestion: "Make the primary lie, which also sends a request. The backups time out, and a view change replaces the primary.",
+    live_start: "
+        c1 puts x 1
+        until c1 is answered
+        c1 puts x 2
+        until c1 is answered
+        run at most 100 ms
+    ",
+    live_suggestion: "Press “Make the primary lie”, which also sends a request. The backups time out, and replace the primary in a view change.",
     keywords: &[
         "Practical Byzantine Fault Tolerance",
         "Byzantine",

@@ -87,6 +87,13 @@ pub(super) const META: Meta = Meta {
         MainAction::crash("Crash the leader").at("leader"),
         MainAction::PARTITION.at("leader"),
     ],
+    live_start: "
+        until there is a leader
+        c1 puts x 1
+        until c1 is answered
+        run 100 ms
+    ",
+    live_suggestion: "Press “Crash the leader”. Once a new leader has collected its promises, press “Write”: one round of messages now chooses each value.",
     keywords: &[
         "consensus",
         "state machine replication",

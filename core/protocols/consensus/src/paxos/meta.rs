@@ -81,7 +81,7 @@ pub(super) const META: Meta = Meta {
         MainAction::START_AGAIN,
     ],
     live_params: &[("propose-within-ms", 0)],
-    live_suggestion: "Press Propose twice in quick succession, and watch two proposers compete. Only one value is chosen.",
+    live_suggestion: "Press “Propose”, and again once apple is accepted. The second ballot outranks the first, but must adopt apple: only one value is chosen.",
     keywords: &[
         "consensus",
         "agreement",

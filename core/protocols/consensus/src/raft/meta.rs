@@ -108,7 +108,13 @@ pub(super) const META: Meta = Meta {
         MainAction::crash("Crash the leader").at("leader"),
         MainAction::PARTITION.at("leader"),
     ],
-    live_suggestion: "Press Partition and Write. Once the other side has a leader, press Repair: the uncommitted entry is dropped, and the client retries.",
+    live_start: "
+        until there is a leader
+        c1 puts x 1
+        until c1 is answered
+        until committed everywhere
+    ",
+    live_suggestion: "Press “Partition” and “Write”. Once the other side has a leader, press “Repair”: the uncommitted entry is dropped, and the client retries.",
     keywords: &[
         "consensus",
         "replicated log",

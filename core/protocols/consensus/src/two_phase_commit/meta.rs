@@ -82,7 +82,11 @@ pub(super) const META: Meta = Meta {
         MainAction::PARTITION.at("coordinator"),
     ],
     live_params: &[("begin-ms", 0)],
-    live_suggestion: "At speed ¼×, begin a transaction and crash the coordinator before it decides. Participants that voted yes must wait.",
+    live_start: "
+        t1 begins
+        run at most 300 ms
+    ",
+    live_suggestion: "Press “Crash the coordinator”, which also begins a transaction. The participants vote yes, and are blocked until you press “Repair”.",
     keywords: &[
         "2PC",
         "3PC",

@@ -110,6 +110,8 @@ pub(super) const META: Meta = Meta {
         MainAction::crash("Crash the server"),
         MainAction::PARTITION,
     ],
+    live_start: "run 2 s",
+    live_suggestion: "Press “Make the server fail”. After a few errors the breakers open, and calls fail at once without reaching the server.",
     keywords: &[
         "fail fast",
         "half-open",

@@ -85,11 +85,18 @@ pub(super) const META: Meta = Meta {
     tour: Some(&super::tour::TOUR),
     simplifications: SIMPLIFICATIONS,
     main_actions: &[
-        MainAction::request("Ask for the time", &["sync"]),
+        MainAction::request("Ask for the time", &["sync"]).at("n1"),
         MainAction::crash("Crash a time server"),
         // It leaves a node alone with the falseticker.
         MainAction::PARTITION.exceeding_model(),
     ],
+    // A round that overlaps an earlier round's slew may find no majority, so n1 begins its first round when the user asks.
+    live_params: &[("every-ms", 0), ("samples", 2)],
+    live_start: "
+        n2 syncs
+        run at most 5 s
+    ",
+    live_suggestion: "Press “Ask for the time”. n1 measures four time servers, and the majority outvotes s1, whose clock is 400 ms ahead.",
     keywords: &[
         "NTP",
         "Network Time Protocol",

@@ -90,6 +90,13 @@ pub(super) const META: Meta = Meta {
         MainAction::PARTITION,
     ],
     live_params: &[("whim-ms", 0)],
+    live_start: "
+        p1 works
+        p1 tells p2
+        run at most 100 ms
+        p2 works
+    ",
+    live_suggestion: "Press “Add a local event”. Its Lamport time is lower than that of p2’s last event, but the vectors show that neither can have caused the other.",
     keywords: &[
         "vector clock",
         "Lamport clock",

@@ -92,6 +92,8 @@ pub(super) const META: Meta = Meta {
         MainAction::pause("Pause a node"),
         MainAction::PARTITION,
     ],
+    live_start: "run 2 s",
+    live_suggestion: "Press “Pause a node”. Its heartbeats stop, so a timeout runs out and the suspicion level φ rises. Neither can tell a slow node from a crashed one.",
     keywords: &[
         "failure detector",
         "heartbeat",

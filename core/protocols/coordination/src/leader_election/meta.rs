@@ -65,6 +65,11 @@ pub(super) const META: Meta = Meta {
         MainAction::pause("Pause the leader").at("leader"),
         MainAction::PARTITION.at("leader"),
     ],
+    live_start: "
+        until there is a leader
+        run 300 ms
+    ",
+    live_suggestion: "Press “Pause the leader”. Its lease runs out, and another node takes over. After “Repair”, the old leader steps down.",
     keywords: &[
         "lease",
         "split brain",

@@ -103,6 +103,14 @@ pub(super) const META: Meta = Meta {
         MainAction::crash("Crash the holder").at("holder"),
         MainAction::PARTITION,
     ],
+    live_params: &[("job-ms", 0)],
+    live_start: "
+        c1 locks x
+        until c1 is holder
+        c1 writes x cat
+        run 50 ms
+    ",
+    live_suggestion: "Press “Crash the holder” and “Lock”. The next client waits until the lease has run out, and then gets a higher token.",
     keywords: &[
         "mutual exclusion",
         "mutex",

@@ -132,6 +132,8 @@ pub(super) const META: Meta = Meta {
         MainAction::crash("Crash the server"),
         MainAction::PARTITION,
     ],
+    live_start: "run 3 s",
+    live_suggestion: "Press “Slow the server down”. Clients time out and retry, so the queue fills with work for which nobody waits.",
     keywords: &[
         "retry storm",
         "exponential backoff",

@@ -83,6 +83,14 @@ pub(super) const META: Meta = Meta {
         MainAction::PARTITION,
     ],
     live_params: &[("write-ms", 0)],
+    live_start: "
+        r1 puts ada tea
+        r2 puts grace milk
+        r1 puts leslie juice
+        r2 puts nancy coffee
+        run 100 ms
+    ",
+    live_suggestion: "Press “Partition”, “Write” and “Repair”. The replicas compare hashes from the root down, and find the one key that differs.",
     keywords: &[
         "Merkle tree",
         "hash tree",

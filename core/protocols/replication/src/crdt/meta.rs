@@ -109,7 +109,13 @@ pub(super) const META: Meta = Meta {
         MainAction::crash("Crash a replica"),
         MainAction::PARTITION,
     ],
-    live_params: &[("change-ms", 0)],
+    live_params: &[("type", 6), ("change-ms", 0)],
+    live_start: "
+        r1 writes milk
+        run 500 ms
+        cut r1 | others
+    ",
+    live_suggestion: "The replicas start cut off. Press “Update” twice, so that each writes its own value, and then “Repair”: the merge keeps both.",
     keywords: &[
         "CRDT",
         "conflict-free replicated data type",

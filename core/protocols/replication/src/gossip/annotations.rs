@@ -35,6 +35,14 @@ pub(super) fn annotate(past: &Past<'_, Gossip>, frame: &mut Frame) {
     // A small card has no room for the role beside a long value.
     let is_only_topic = Topic::ALL.iter().all(|other| *other == topic || newest(past, *other) == 0);
     let newest = newest(past, topic);
+    let holders = Vec::from_iter(
+        past.nodes.iter().map(|(_, cell)| known(cell, topic)).filter(|own| own.version == newest),
+    );
+    if let Some(news) = holders.first().and_then(|own| own.news) {
+        let (news, all) = (past.nodes.say(news), past.nodes.iter().count());
+        frame.annotations.conclusion =
+            format!("The news “{news}” has reached {} of the {all} nodes.", holders.len());
+    }
     for (id, cell) in past.nodes.iter() {
         let Known { version, news, is_hot, .. } = known(cell, topic);
         let card = frame.card_mut(id);

@@ -69,6 +69,8 @@ pub(super) const META: Meta = Meta {
         MainAction::crash("Crash a node"),
         MainAction::PARTITION,
     ],
+    live_start: "run 1500 ms",
+    live_suggestion: "Press “Start an update”. Each node that is infected with the news tells one random peer in each round, until all nodes know it.",
     keywords: &[
         "epidemic protocol",
         "dissemination",

@@ -117,6 +117,11 @@ pub(super) const META: Meta = Meta {
         MainAction::crash("Crash the leader").at("leader"),
         MainAction::PARTITION.at("leader"),
     ],
+    live_start: "
+        until there is a leader
+        run 100 ms
+    ",
+    live_suggestion: "Press “Partition”. Once each side has a leader, press “Write” twice: both sides accept a write, and the writes conflict.",
     keywords: &[
         "CAP",
         "CAP theorem",

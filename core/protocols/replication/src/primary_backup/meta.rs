@@ -109,6 +109,13 @@ pub(super) const META: Meta = Meta {
         MainAction::crash("Crash the primary").at("primary"),
         MainAction::PARTITION.at("primary"),
     ],
+    live_start: "
+        until there is a primary
+        c1 puts x 1
+        until c1 is answered
+        run 100 ms
+    ",
+    live_suggestion: "Press “Crash the primary”. Once a backup has become the primary, press “Read”: it returns 1, so the earlier write has survived.",
     keywords: &[
         "leader-follower",
         "master-slave",

@@ -120,7 +120,12 @@ pub(super) const META: Meta = Meta {
         MainAction::PARTITION,
     ],
     live_params: &[("load-ms", 0)],
-    live_suggestion: "Lower only R to 1, above the picture. Then press Partition, Write and Read: the read is stale.",
+    live_start: "
+        c2 puts x 1
+        until c2 is answered
+        run at most 100 ms
+    ",
+    live_suggestion: "Press “Crash a replica” and “Write”. When the write is done, press “Read”: any two replicas overlap with any other two, so the read finds it.",
     keywords: &[
         "quorum",
         "Cassandra",

@@ -44,7 +44,7 @@ pub(super) fn use_reveal(text: NodeRef, view: View) {
         _ => {}
     });
     // What the student has asked for is under the prose. A selected node is not: its actions are in the picture.
-    let is_explaining = matches!(layout.selection, Selection::Step(_)) || layout.panel == SidePanel::Verdicts;
+    let is_explaining = matches!(layout.selection, Selection::Step) || layout.panel == SidePanel::Verdicts;
     let is_inspecting = layout.selection != Selection::Nothing && !has_task && !is_column;
     let is_open = is_explaining || is_inspecting;
     // The details are taller than their placeholder, so the text scrolls again when they have loaded.

@@ -96,7 +96,7 @@ fn ProgramPanel() -> Html {
                 if state.draft.is_stored && stages.is_some_and(StageTests::has_just_passed) {
                     <BackupOffer />
                 }
-                if let Some(handler) = handler.filter(|_| layout.picture != MainPicture::Debugger) {
+                if let Some(handler) = handler.filter(|_| layout.picture != Some(MainPicture::Debugger)) {
                     { step_log(handler, &run, &dispatcher) }
                 }
                 if stages.is_none() && !specs.is_empty() {

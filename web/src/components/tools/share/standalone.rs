@@ -35,7 +35,7 @@ pub fn SaveAsHtml(props: &SaveAsHtmlProps) -> Html {
             }
             let content = match &lesson {
                 Some((title, text)) => Content::Lesson { title: title.to_string(), lesson: text.to_string() },
-                None => Content::Run { title: run.title(), fragment: run.fragment() },
+                None => Content::Run { title: run.title(), fragment: run.screen_fragment() },
             };
             set_status.set(Status::Saving { share: 0.0 });
             let set_status = set_status.clone();

@@ -218,6 +218,7 @@ impl Controller {
                 Storage::Local.set_setting(SPEED_KEY, &speed.stored_name());
             }
             RunAction::SetLiveFactor(factor) => self.player.set_live_factor(factor),
+            RunAction::ShowNotation(is_shown) => self.player.show_notation(is_shown),
             RunAction::Take(action) => self.player.take_main_action(action),
             RunAction::ApplyAndSettle(command) => self.player.apply_and_settle(command),
             RunAction::Apply(commands) => {
@@ -296,6 +297,7 @@ impl Controller {
                 }
                 PlayerEvent::Forked => self.outputs.notices.emit(NoticeAction::WithdrawDropOffer),
                 PlayerEvent::TourStep(node) => {
+                    self.history.write_soon(&self.player);
                     let selection = node.map_or(Selection::Nothing, Selection::Node);
                     self.outputs.layout.emit(LayoutAction::SelectForGuide(selection));
                 }

@@ -45,8 +45,7 @@ impl Controller {
     pub(super) fn restart(&mut self, seed: u64) {
         let run = self.player.run();
         let recipe = Recipe { seed, ..run.recipe.start() };
-        let opened = Run::open(&recipe, None);
-        self.open(if run.is_live() { opened.map(Run::into_live) } else { opened });
+        self.open(if run.is_live() { Run::live(run.entry, &recipe) } else { Run::open(&recipe, None) });
     }
 
     /// Opens a live cluster of the current protocol, with the parameters and node numbers of `settings`.
@@ -57,7 +56,7 @@ impl Controller {
         let run = self.player.run();
         let start = if run.is_live() { run.recipe.start() } else { Recipe::of(run.entry.meta) };
         let recipe = start.with_params_of(settings);
-        self.open(Run::open(&recipe, None).map(Run::into_live));
+        self.open(Run::live(run.entry, &recipe));
         if !self.is_embedded {
             self.check_storage();
         }

@@ -45,7 +45,7 @@ impl Round<'_> {
             }
             if self.past.reason.is_some_and(|why| why.is(&rules::LIE_ORDER)) {
                 return Some(format!(
-                    "{to} equivocated: its pre-prepares give one request two sequence numbers."
+                    "{to} lied (equivocated): its pre-prepares give one request two sequence numbers."
                 ));
             }
             if let Some(part) = self.caught_up_now() {
@@ -170,7 +170,7 @@ impl Round<'_> {
                 format!("{} to {}", self.mark(self.subject(digest_of(request))), self.past.name(id))
             });
             let primary = self.primary_name(view);
-            return Some(format!("{primary} equivocated: it proposed {first} but {second}."));
+            return Some(format!("{primary} lied (equivocated): it proposed {first} but {second}."));
         }
         let renumbered = |(id, _)| match self.accepted_in(id, Part::PrePrepare(view))? {
             Subject::Renumbered(other) => Some((self.past.name(id), other)),
@@ -179,7 +179,7 @@ impl Round<'_> {
         if let Some((name, other)) = self.correct_disks().find_map(renumbered) {
             let primary = self.primary_name(view);
             return Some(format!(
-                "{primary} equivocated: {name} got the request as sequence number {other}, not {seq}."
+                "{primary} lied (equivocated): {name} got the request as sequence number {other}, not {seq}."
             ));
         }
         let votes = if self.pbft.ignores_digests {

@@ -23,6 +23,7 @@ use playground_engine::view::Status;
 use playground_engine::view::figure::sequence::{
     Arrow, Band, Content, Fate, Fault, Row, Sequence, Stage, Tally, Threshold,
 };
+use playground_engine::view::figure::strip::StripRow;
 use playground_engine::view::figure::{Figure, FigureBody};
 use round::{Round, call_words};
 
@@ -102,7 +103,12 @@ impl Pbft {
         let harm = round.harm();
         let witnesses = harm.as_ref().map_or(&[][..], |harm| &harm.witnesses[..]);
         let builder = Builder::new(&round, witnesses);
-        let strip = round.logs(&builder.shown);
+        let mut strip = round.logs(&builder.shown);
+        if !builder.grouped.is_empty() {
+            let mut rest = StripRow::new(builder.group_name(), vec![]);
+            rest.placeholder = "logs not shown";
+            strip.rows.push(rest);
+        }
         let is_here = harm.as_ref().is_some_and(|harm| harm.seq.is_none() || harm.seq == round.seq);
         let body = FigureBody::Sequence(builder.build(if is_here { witnesses } else { &[] }));
         let mut figure = Figure::new(round.title(), body).about(round.shown_subject());
@@ -137,12 +143,16 @@ impl<'a> Builder<'a> {
         Self { round, shown, grouped, subjects: (0..round.requests.len()).map(Subject::Request).collect() }
     }
 
+    /// Returns the name of the row that the grouped replicas share.
+    fn group_name(&self) -> String {
+        format!("{} more", self.grouped.len())
+    }
+
     fn build(mut self, witnesses: &[NodeId]) -> Sequence {
         let stages = self.stages();
         let mut rows: Vec<Row> = self.shown.iter().map(|id| self.row(*id, witnesses.contains(id))).collect();
         if !self.grouped.is_empty() {
-            let name = format!("{} more", self.grouped.len());
-            rows.push(Row { name, role: "backups", is_group: true, ..Row::default() });
+            rows.push(Row { name: self.group_name(), role: "backups", is_group: true, ..Row::default() });
         }
         let values = self.subjects.iter().map(|subject| self.content(*subject)).collect();
         let note = if self.round.is_partly_inferred() {

@@ -107,7 +107,13 @@ impl Cluster<'_> {
     fn entry_state(&self, index: Index, holder: &Server) -> String {
         let leader = self.leader_of(holder.disk.current_term);
         let is_committed = index <= self.committed_in(&holder.disk);
-        let state = format!("Index {index} is {}committed", if is_committed { "" } else { "not " });
+        let mut state = format!("Index {index} is {}committed", if is_committed { "" } else { "not " });
+        let differs = |own: &Term| {
+            self.running().any(|(_, s)| s.disk.term_at(index).is_some_and(|other| other != *own))
+        };
+        if let Some(own) = holder.disk.term_at(index).filter(|own| is_committed && differs(own)) {
+            state += &format!(" with the entry of term {own}");
+        }
         let is_superseded = !is_committed && index <= self.past.ghost.committed().last_index();
         let Some((id, s)) = leader else {
             return if is_superseded {

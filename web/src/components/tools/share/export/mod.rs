@@ -3,6 +3,7 @@
 mod form;
 mod preview;
 
+use crate::components::controls::shown_picture;
 use crate::protocols;
 use crate::state::{Placement, use_layout, use_run, use_settings, use_task};
 use crate::ui::file::{self, save_bytes};
@@ -17,7 +18,7 @@ use yew::prelude::*;
 #[component]
 pub(super) fn ExportTab() -> Html {
     let (run, layout, settings) = (use_run(), use_layout(), use_settings());
-    let choices = use_state(|| Choices::on_screen(&run, layout.picture));
+    let choices = use_state(|| Choices::on_screen(&run, shown_picture(&run, &layout)));
     let options = Options { is_in_line: settings.placement == Placement::Line, ..choices.options(&run) };
     html! {
         <div class="exports">

@@ -1,0 +1,131 @@
+//! What a run has only if it is a live cluster: see [`playground_course::live`].
+
+use super::Run;
+use playground_course::address::Mode;
+use playground_course::live::{self, Cause, CauseFinder};
+use playground_engine::entry::{Entry, OpenError};
+use playground_engine::recipe::Recipe;
+use playground_engine::time::Time;
+use playground_engine::view::figure::Figure;
+use std::rc::Rc;
+
+/// The state of a live cluster.
+pub struct Live {
+    /// The normal speed, in simulated seconds per second.
+    pub speed: f64,
+    /// Whether the user has paused the cluster. An idle cluster does not play either, but is not paused.
+    pub is_paused: bool,
+    /// Whether the cluster has been paused since it opened, and plays at the user's first command.
+    pub waits_for_user: bool,
+    /// Whether the figures have all their notation.
+    pub shows_notation: bool,
+    /// What the page says about the run's frame.
+    pub narration: Rc<Narration>,
+    /// The time for which the next frame is built; `None` for the time of its step.
+    pub(super) time: Option<Time>,
+    finder: CauseFinder,
+}
+
+/// What the page says about one frame of a live cluster.
+#[derive(Default)]
+pub struct Narration {
+    /// The state at the frame's time in a sentence, which is the conclusion of the main figure. May be empty.
+    pub present: String,
+    /// Whether that sentence reports a violation or lost data.
+    pub is_harmful: bool,
+    /// The steps that have led here, the latest first.
+    pub causes: Vec<Cause>,
+}
+
+impl Run {
+    /// Opens a new live cluster with the settings of `start`.
+    ///
+    /// # Errors
+    /// See [`live::open`].
+    pub fn live(entry: &'static Entry, start: &Recipe) -> Result<Self, OpenError> {
+        let session = live::open(entry, start)?;
+        let waits_for_user = live::waits_for_user(entry);
+        let commands = session.recipe().commands.len();
+        let mut run = Self::new(entry, None, session, None, commands).into_live(None, waits_for_user);
+        if let Some(live) = &mut run.live {
+            live.waits_for_user = waits_for_user;
+        }
+        Ok(run)
+    }
+
+    /// Makes this run a live cluster, which plays by the clock and never stops by itself while an event is pending.
+    #[must_use]
+    pub fn into_live(self, time: Option<Time>, is_paused: bool) -> Self {
+        let speed = live::speed(&self.session.borrow());
+        let (narration, finder) = Default::default();
+        let live = Some(Live {
+            speed,
+            is_paused,
+            waits_for_user: false,
+            shows_notation: false,
+            narration,
+            time,
+            finder,
+        });
+        let mut run =
+            Self { live, scenario: None, scenario_steps: None, story: None, measured_from: 0, ..self };
+        if run.pending_seek.is_none() {
+            run.capture_frame();
+        }
+        run
+    }
+
+    /// Returns whether the run is a live cluster.
+    pub fn is_live(&self) -> bool {
+        self.live.is_some()
+    }
+
+    /// Sets the time for which a live cluster's next frame is built; `None` for the time of its step.
+    pub fn set_live_time(&mut self, time: Option<Time>) {
+        if let Some(live) = &mut self.live {
+            live.time = time;
+        }
+    }
+
+    /// Notes whether the user has paused a live cluster.
+    pub fn set_paused(&mut self, is_paused: bool) {
+        if let Some(live) = &mut self.live {
+            live.is_paused = is_paused;
+            live.waits_for_user &= is_paused;
+        }
+    }
+
+    /// Shows or hides the finer notation of a live cluster's figures.
+    pub fn show_notation(&mut self, is_shown: bool) {
+        if let Some(live) = &mut self.live {
+            live.shows_notation = is_shown;
+            self.capture_frame();
+        }
+    }
+
+    /// Returns the mode of an address that shows this run as it is now.
+    pub fn mode(&self) -> Mode {
+        match &self.live {
+            _ if self.has_tour => Mode::Tour { screen: self.tour_screen },
+            Some(live) => {
+                let time = live.time.filter(|time| *time > self.session.borrow().now());
+                Mode::Live { time, is_paused: live.is_paused }
+            }
+            None => Mode::Plain,
+        }
+    }
+
+    /// For a live cluster, hides the notation that is not wanted, and moves the main figure's conclusion into the narration.
+    pub(super) fn narrate_live(&mut self, figures: &mut Vec<Figure>) {
+        let Some(live) = &mut self.live else { return };
+        if let Some(tour) = self.entry.meta.tour.filter(|_| !live.shows_notation) {
+            tour.hide_fine_notation(figures, Rc::make_mut(&mut self.frame));
+        }
+        let main =
+            figures.first_mut().map(|figure| (std::mem::take(&mut figure.conclusion), figure.is_harmful));
+        let (present, is_harmful) =
+            main.unwrap_or_else(|| (self.frame.annotations.conclusion.clone(), false));
+        let causes = live.finder.causes(&mut self.session.borrow_mut());
+        live.narration = Rc::new(Narration { present, is_harmful, causes });
+    }
+}
