@@ -35,7 +35,7 @@ impl Cause {
             |span: &Span| matches!(span, Span::Node(id, _) if members[id.index()].kind == MemberKind::Client);
         let is_detail =
             !is_turning_point && step.kind == StepKind::Delivered && !sentence.0.iter().any(is_client);
-        let rule = Some(rule).filter(|_| step.kind != StepKind::Operated);
+        let rule = (step.kind != StepKind::Operated).then_some(rule);
         let is_explained = !is_background && !step.whys.is_empty();
         (is_turning_point || is_explained).then(|| Self {
             step: step.step,
