@@ -40,14 +40,14 @@ pub enum Mode {
     /// As an ordinary run.
     #[default]
     Plain,
-    /// With its tour: `!`, or `!5` for the fifth screen.
+    /// As a guided tour: `!`, or `!5` for the fifth screen.
     Tour {
         /// The number of the tour's screen, from 1.
         screen: Option<usize>,
     },
     /// As a live cluster: `/live` or `/paused`, after a time such as `t250000`.
     Live {
-        /// The displayed time, if it is later than the step.
+        /// The displayed time, if it is later than the time of the address's step.
         time: Option<Time>,
         /// Whether the cluster opens paused.
         is_paused: bool,

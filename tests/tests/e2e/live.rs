@@ -47,7 +47,9 @@ fn raft_survives_the_crash_of_its_leader_and_a_reload_restores_the_screen() {
 
         press(page, "Write")?;
         says(page, ".why-causes li", "to write x")?;
+        focus(page, ".why-causes li:last-child button")?;
         until_told(page, "Index 3 is committed")?;
+        assert_eq!(page.eval("return document.activeElement.matches('.why-causes button')")?, true);
         focus(page, ".main-actions button:nth-child(3)")?;
         page.key("Enter")?;
         until_gone(page, ".main-actions .is-absent")?;

@@ -24,7 +24,7 @@ use playground_engine::view::{FlightFate, FlightFrame, Frame};
 const START_STEPS_MAX: u64 = 2_000;
 /// The factor by which time passes faster while no message travels.
 const QUIET_FACTOR: f64 = 4.0;
-/// The longest wall time that such a wait takes, in microseconds.
+/// The longest wall time between two steps while no message travels, in microseconds.
 const WAIT_WALL_US_MAX: f64 = 3_000_000.0;
 /// The wall time in which an average message crosses the picture, in microseconds.
 const FLIGHT_US: f64 = 500_000.0;
@@ -59,7 +59,8 @@ pub fn waits_for_user(entry: &Entry) -> bool {
     entry.meta.main_actions.iter().any(|action| action.effect == MainEffect::StartAgain)
 }
 
-/// Returns what to try in a live cluster. It holds only for the system's own settings, so it is `None` for a `run` with others.
+/// Returns what to try in a live cluster. The suggestion is true only under the live cluster's default settings,
+/// so the result is `None` if `run` has other settings.
 pub fn suggestion(entry: &Entry, run: &Recipe) -> Option<&'static str> {
     let own = recipe(entry);
     let has_own_params =

@@ -33,8 +33,9 @@ pub(super) fn LiveSummary() -> Html {
                 <p class="why-note"><b>{ "Try this: " }</b>{ text }</p>
             }
             <ol class="why-causes" aria-label="Causes, the latest first">
+                // The lines have no keys, so that a button keeps the focus when its cause is replaced.
                 for (step, sentence) in lines {
-                    <li key={step}>
+                    <li>
                         <button type="button" title={format!("Go to step {step}")} onclick={scene.dispatcher.callback(RunAction::Seek(step))}>
                             <b>{ if step == run.frame.step { "Just now" } else { "Earlier" } }</b>
                             <span>{ sentence }</span>

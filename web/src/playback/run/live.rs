@@ -15,9 +15,9 @@ pub struct Live {
     pub speed: f64,
     /// Whether the user has paused the cluster. An idle cluster does not play either, but is not paused.
     pub is_paused: bool,
-    /// Whether the cluster has been paused since it opened, and plays at the user's first command.
+    /// Whether the cluster opened paused and has not played yet. The user's first command then starts it.
     pub waits_for_user: bool,
-    /// Whether the figures have all their notation.
+    /// Whether the figures show the notation that is hidden at first, such as watermarks and digests.
     pub shows_notation: bool,
     /// What the page says about the run's frame.
     pub narration: Rc<Narration>,
@@ -115,7 +115,7 @@ impl Run {
         }
     }
 
-    /// For a live cluster, hides the notation that is not wanted, and moves the main figure's conclusion into the narration.
+    /// For a live cluster, hides the finer notation unless `shows_notation` is set, and moves the main figure's conclusion into the narration.
     pub(super) fn narrate_live(&mut self, figures: &mut Vec<Figure>) {
         let Some(live) = &mut self.live else { return };
         if let Some(tour) = self.entry.meta.tour.filter(|_| !live.shows_notation) {

@@ -118,7 +118,7 @@ pub struct LiveView {
     pub factor: f64,
     /// Whether the cluster has not played yet, because the system does its work only once.
     pub waits_for_user: bool,
-    /// Whether the figures have all their notation.
+    /// Whether the figures show the notation that is hidden at first, such as watermarks and digests.
     pub shows_notation: bool,
     /// What the page says about the frame.
     pub narration: Rc<Narration>,
