@@ -1170,7 +1170,7 @@ function describeLookup({ members, run }, { key, path, stage, owner, lost }) {
   const hops = path.join(" → ");
   const sentences = [
     asked !== key && `Key ${asked} is ${key} modulo ${1 << run.params.bits}.`,
-    owner ? `${hops}${path.length > 1 ? ", which" : ""} named its successor ${owner}.` : `So far: ${hops}.`,
+    owner ? `${hops}${path.length > 1 ? ", which" : ""} named its successor ${owner} as the owner of key ${key}.` : `Looking up key ${key}: ${hops}.`,
     ...lost.map(({ to }) => `The hop to ${to} was lost.`),
     stage === "returning" && `The answer is on its way to ${path[0]}.`,
     stage === "answer lost" && "The answer was lost.",

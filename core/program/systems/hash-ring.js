@@ -630,7 +630,7 @@ function conclusion(change, run) {
 /** @param {Change} change */
 function describeChange(change) {
   const { view, previous } = change;
-  if (!previous) return "The members have not changed yet.";
+  if (!previous) return "Each key has one owner. No server has joined or left yet.";
   const joiner = view.members.find((id) => !previous.members.includes(id));
   const leaver = previous.members.find((id) => !view.members.includes(id));
   const event = joiner ? `added ${joiner}` : `removed ${leaver}`;

@@ -1155,7 +1155,7 @@ function describeProgress(nodes, { params }) {
     return `The output of ${outputs} is lost, but m1 still lists ${tasks} as completed.${kept}`;
   }
   const tasks = [...allMaps(params), ...allReduces(params)];
-  return `m1 does not list ${incomplete(master, tasks).join(", ")} as completed.`;
+  return `The job is not done: m1 still waits for ${incomplete(master, tasks).join(", ")}.`;
 }
 
 // #endregion

@@ -505,8 +505,8 @@ function describeCut(nodes, { example, step, params, messages }) {
   if (lost && waiting.includes(lost.to)) {
     return `The marker from ${lost.from} to ${lost.to} is lost, so the snapshot cannot complete.`;
   }
-  const lack = params.ignoreChannels ? "No marker has" : "Not all markers have";
-  if (waiting.length > 0) return `${lack} reached ${waiting.join(", ")}.`;
+  const lack = params.ignoreChannels ? "no marker has" : "not all markers have";
+  if (waiting.length > 0) return `The snapshot is under way: ${lack} reached ${waiting.join(", ")}.`;
   if (params.ignoreChannels) return "The snapshot is complete, without the channels.";
   const channels = nodes.flatMap(({ id, state }) => {
     const bySender = [...Map.groupBy(state.inTransit, ({ from }) => from)];

@@ -1132,12 +1132,21 @@ function conclusion(nodes, shown, run) {
     const errorMs = Math.ceil(Math.abs(clockErrorMs(wrong.id, run)));
     return `The claim is false: the clock of ${wrong.id} is off by ${errorMs} ms, more than ε.`;
   }
-  const finding = explainMisplaced(nodes, shown, run) ?? explainPending(nodes, run);
-  if (finding) return finding;
-  if (shown.some(({ reply }) => reply?.type === "write_ok")) {
-    return "No write shown was answered before its timestamp had passed.";
-  }
-  return "Each clock is within ε of true time, so its interval contains true time.";
+  const finding = explainMisplaced(nodes, shown, run) ?? explainPending(nodes, run) ?? describeLatest(shown);
+  return finding ?? "Each clock is within ε of true time, so its interval contains true time.";
+}
+
+/** Describes the last call that still waits, or else the last answer. @param {Call[]} shown */
+function describeLatest(shown) {
+  const waiting = shown.findLast(({ reply, lost }) => !reply && !lost);
+  if (waiting) return `${NAMES[waiting.node]} waits for the answer to the ${waiting.request.type} ${nameOf(waiting)}.`;
+  const answered = shown.filter(({ reply }) => reply?.timestamp !== undefined);
+  const call = answered.sort((a, b) => Number(a.repliedAtMs) - Number(b.repliedAtMs)).at(-1);
+  if (!call) return undefined;
+  const { timestamp, seen } = call.reply;
+  if (call.request.type === "write") return `${nameOf(call)} was answered after its timestamp, ${timestamp}, had passed.`;
+  const values = Object.keys(seen).map((key) => `“${valueOf(key, seen[key])}”`);
+  return `${NAMES[call.node]}'s read ${nameOf(call)} has the timestamp ${timestamp}, and sees ${values.join(" and ")}.`;
 }
 
 /** @type {(nodes: Snapshot<State>[], shown: Call[], run: Drawn) => string | undefined} */

@@ -639,13 +639,13 @@ function probeOf(nodes, { current, params }) {
 
 /** @type {(nodes: Snapshot<State>[], run: DrawnRun<State>) => Figure} */
 function figure(nodes, run) {
-  const suspected = believedToBe(nodes, "suspect").map(({ id }) => id).join(", ") || "nobody";
+  const suspected = believedToBe(nodes, "suspect").map(({ id }) => id).join(", ");
   const removals = nodes.flatMap(({ id }) => {
     const { count, isComplete } = removalOf(id, nodes);
     if (count === 0) return [];
     return isComplete ? id : `${id} (so far by ${count} ${count === 1 ? "member" : "members"})`;
   });
-  const failed = removals.join(", ") || "nobody";
+  const verdicts = [suspected && `Suspected: ${suspected}.`, removals.length > 0 && `Confirmed as failed: ${removals.join(", ")}.`];
   const probe = probeOf(nodes, run);
   const { example } = run;
   const beliefs = nodes.map((node) => {
@@ -664,7 +664,7 @@ function figure(nodes, run) {
   const actor = nodes.find(({ id }) => id === run.current?.node);
   const hasRefuted = actor && actor.state.incarnation !== run.current?.before.incarnation;
   const news = hasRefuted ? `Only ${actor.id} knows of its new incarnation.` : (probe?.news ?? "");
-  const summary = `${news} Suspected: ${suspected}. Confirmed as failed: ${failed}.`.trim();
+  const summary = `${news} ${verdicts.filter(Boolean).join(" ") || "Nobody is suspected."}`.trim();
   const remark = example?.isAnomaly ? " SWIM allows this." : "";
   return {
     title: "Who believes what of whom, and in which incarnation (inc)",

@@ -254,7 +254,7 @@ fn a_certificate_of_an_earlier_view_is_shown_with_that_view() {
     let rows = figure.strip.unwrap().rows;
     let cells = rows.iter().flat_map(|row| &row.entries).filter(|(seq, _)| *seq == 2);
     let notes = Vec::from_iter(cells.map(|(_, cell)| cell.note.as_str()));
-    assert!(figure.conclusion.starts_with("Prepared at 1 of 3"), "{}", figure.conclusion);
+    assert!(figure.conclusion.contains("is prepared at 1 of 3"), "{}", figure.conclusion);
     expect!["pre-prepared, prepared in view 0, prepared, prepared in view 0, carried over"]
         .assert_eq(&notes.join(", "));
 }
@@ -265,7 +265,7 @@ fn prepares_are_not_called_matching_if_digests_are_not_compared() {
     playground_core::script::play_on(&mut session, "c1 puts x 5\nuntil n1 -> n2 Pre-prepare").unwrap();
     assert_eq!(
         session.figures()[0].conclusion,
-        "The pre-prepare is logged at 1 of 4 replicas. Preparing also takes 2 prepares for any digest."
+        "The pre-prepare for number 1 is logged at 1 of 4 replicas. Preparing also takes 2 prepares for any digest."
     );
 }
 
@@ -326,7 +326,7 @@ fn a_forwarded_pre_prepare_does_not_hide_the_one_from_the_primary() {
     session.seek(30);
     assert_eq!(
         session.figures()[0].conclusion,
-        "n1 lied (equivocated): n2 got the request as sequence number 2, not 1."
+        "n1 lied (equivocated): it gave one request two sequence numbers, 1 and 2."
     );
 }
 

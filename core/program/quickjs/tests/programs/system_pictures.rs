@@ -30,7 +30,7 @@ fn the_cut_passes_through_a_recording_and_not_through_a_process_that_has_not_rec
         $10 from p1 90 to p2, in flight
         events of p1 before the cut: 0
         recorded so far: $100 + ? + ? in transit = ?
-        Not all markers have reached p1, p2."#]]
+        The snapshot is under way: not all markers have reached p1, p2."#]]
     .assert_eq(&screen("snapshot; with n 2, trades 0; p1 snapshots; p1 pays p2 10"));
 }
 
@@ -115,7 +115,7 @@ fn a_paused_member_is_in_fact_paused() {
         n2 (believes): n1 alive (inc 0); n2 alive (inc 0); n3 alive (inc 0); n4 suspect (inc 0, 4 s left, suspected; any time left is rounded up)
         n3 (believes): n1 alive (inc 0); n2 alive (inc 0); n3 alive (inc 0); n4 suspect (inc 0, 4 s left, suspected; any time left is rounded up)
         n4 (paused): n1 alive (inc 0); n2 alive (inc 0); n3 alive (inc 0); n4 alive (inc 0)
-        Suspected: n4. Confirmed as failed: nobody."#]]
+        Suspected: n4."#]]
     .assert_eq(&screen("swim; pause n4; run 2500 ms"));
 }
 
@@ -124,11 +124,11 @@ fn the_figure_follows_an_indirect_probe() {
     let conclusion =
         |step| play_system(&format!("swim; cut n1 | n2; until step {step}")).figures().remove(0).conclusion;
     expect![[r#"
-        n2 has no direct ack from n1. Suspected: nobody. Confirmed as failed: nobody.
-        An indirect probe of n1: n2 → n4. Suspected: nobody. Confirmed as failed: nobody.
-        An indirect probe of n1: n2 → n4 → n1. Suspected: nobody. Confirmed as failed: nobody.
-        An indirect probe of n1: n2 → n4 → n1 → n4. Suspected: nobody. Confirmed as failed: nobody.
-        An indirect probe of n1: n2 → n4 → n1 → n4 → n2. Suspected: nobody. Confirmed as failed: nobody."#]]
+        n2 has no direct ack from n1. Nobody is suspected.
+        An indirect probe of n1: n2 → n4. Nobody is suspected.
+        An indirect probe of n1: n2 → n4 → n1. Nobody is suspected.
+        An indirect probe of n1: n2 → n4 → n1 → n4. Nobody is suspected.
+        An indirect probe of n1: n2 → n4 → n1 → n4 → n2. Nobody is suspected."#]]
     .assert_eq(&[13, 14, 16, 18, 19].map(conclusion).join("\n"));
 }
 

@@ -39,8 +39,10 @@ impl ClockSync {
     pub(super) fn figures_of(&self, past: &Past<'_, Self>) -> Vec<Figure> {
         let id = as_node(past.subject.value(ROUND_OF)).unwrap_or_default();
         let mut main = self.round_figure(past, id).unwrap_or_else(|| self.exchange_figure(past, id));
+        // The properties are meant for the time of a step. Between steps a slewed clock has moved on, so the verdicts decide.
+        let has_failed = past.findings.properties.iter().any(|property| property.failure.is_some());
         if let Some(violation) =
-            past.actor().filter(|_| !main.is_harmful).and_then(|id| violation(self, past, id))
+            past.actor().filter(|_| has_failed && !main.is_harmful).and_then(|id| violation(self, past, id))
         {
             main = main.warning(violation);
         }

@@ -241,11 +241,19 @@ impl PrimaryBackup {
                 let length = self.store(past.nodes, slowest).map_or(0, |store| store.log.last_index());
                 if length > copied(slowest) {
                     format!("{} lacks {lag} that the primary {name} has.", past.name(slowest))
+                } else if past.nodes.state(slowest).is_none() {
+                    format!("{} is down, and lags {lag} behind the primary {name}.", past.name(slowest))
                 } else {
                     format!("{} lags {lag} behind the primary {name}.", past.name(slowest))
                 }
             }
-            None => format!("Every server has all of the log of the primary {name}: there is no lag."),
+            None => match others().find(|other| past.nodes.state(*other).is_none()) {
+                Some(crashed) => format!(
+                    "{} is down. The primary is {name}, and no running server lags behind it.",
+                    past.name(crashed)
+                ),
+                None => format!("Every server has all of the log of the primary {name}: there is no lag."),
+            },
         }
     }
 }

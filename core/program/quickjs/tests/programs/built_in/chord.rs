@@ -76,7 +76,7 @@ fn an_acknowledgement_is_not_called_an_answer() {
     assert_eq!(session.steps(4..5)[0].whys[0].sentence.plain(), "n8 learns that n42 has received the lookup");
     assert_eq!(
         session.figures()[0].conclusion,
-        "n8 → n42 → n51, which named its successor n56. The answer is on its way to n8."
+        "n8 → n42 → n51, which named its successor n56 as the owner of key 54. The answer is on its way to n8."
     );
 }
 

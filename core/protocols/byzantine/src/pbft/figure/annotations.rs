@@ -28,6 +28,7 @@ impl Pbft {
             card.counters.clear();
             if let Some(disk) = round.disk(id) {
                 let (role, rank) = match (disk.is_active(), self.primary(disk.view) == id) {
+                    (true, true) if past.nodes.state(id).is_none() => ("was primary", Rank::Plain),
                     (true, true) => ("primary", Rank::Leads),
                     (false, true) => ("next primary", Rank::Tries),
                     (_, false) => ("backup", Rank::Plain),

@@ -124,6 +124,10 @@ impl Round<'_> {
             None if byzantine > f => {
                 format!("{name} accepted {count} matching replies, but more than f replicas are Byzantine.")
             }
+            None if self.change.is_some() && self.has_begun => format!(
+                "{} has taken over as the primary, and {name} accepted the result from f + 1 = {needed} matching replies.",
+                self.primary_name(self.current_view())
+            ),
             None => format!(
                 "{name} accepted the result: of f + 1 = {needed} matching replies, at least one is from a correct replica."
             ),
@@ -160,7 +164,10 @@ impl Round<'_> {
             .share(|_, disk| is_done(disk))
             .map_or_else(String::new, |share| format!(", and executed at {share}"));
         if !(done.is_empty() && waiting.is_empty()) {
-            return Some(format!("Committed with {}{done}.{waiting}", matching(commits, "commit")));
+            return Some(format!(
+                "Number {seq} is committed with {}{done}.{waiting}",
+                matching(commits, "commit")
+            ));
         }
         let accepted = self
             .correct_disks()
@@ -173,13 +180,13 @@ impl Round<'_> {
             return Some(format!("{primary} lied (equivocated): it proposed {first} but {second}."));
         }
         let renumbered = |(id, _)| match self.accepted_in(id, Part::PrePrepare(view))? {
-            Subject::Renumbered(other) => Some((self.past.name(id), other)),
+            Subject::Renumbered(other) => Some(other),
             _ => None,
         };
-        if let Some((name, other)) = self.correct_disks().find_map(renumbered) {
-            let primary = self.primary_name(view);
+        if let Some(other) = self.correct_disks().find_map(renumbered) {
+            let (primary, low, high) = (self.primary_name(view), seq.min(other), seq.max(other));
             return Some(format!(
-                "{primary} lied (equivocated): {name} got the request as sequence number {other}, not {seq}."
+                "{primary} lied (equivocated): it gave one request two sequence numbers, {low} and {high}."
             ));
         }
         let votes = if self.pbft.ignores_digests {
@@ -192,15 +199,13 @@ impl Round<'_> {
         {
             let commits = matching(commits, "commit");
             return Some(format!(
-                "Prepared at {share}, with the pre-prepare and {votes}. Committing takes {commits}."
+                "Number {seq} is prepared at {share}, with the pre-prepare and {votes}. Committing takes {commits}."
             ));
         }
         let share = self.share(|id, _| self.accepted(id, view).is_some())?;
-        let source = if self.is_carried_over(view) {
-            "The pre-prepare in the new-view message"
-        } else {
-            "The pre-prepare"
-        };
-        Some(format!("{source} is logged at {share}. Preparing also takes {votes}."))
+        let source = if self.is_carried_over(view) { " in the new-view message" } else { "" };
+        Some(format!(
+            "The pre-prepare for number {seq}{source} is logged at {share}. Preparing also takes {votes}."
+        ))
     }
 }
