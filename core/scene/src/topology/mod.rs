@@ -51,8 +51,7 @@ pub use layout::roster::{Roster, Spot};
 pub use motion::Pose;
 pub use node::{TimerBar, draw_halos};
 pub use routes::{Attention, Route, unfolded};
-pub(crate) use still::without_legend;
-pub use still::{Still, still};
+pub use still::{Still, still, without_legend};
 pub use view::{Interaction, View};
 
 // The parts that the topology of a recording shares.

@@ -17,6 +17,7 @@ use playground_engine::view::{Annotations, Frame, MemberKind, NodeFrame, Rank, S
 pub struct TimerBar {
     node: NodeId,
     label: String,
+    has_room_for_label: bool,
     area: Rect,
     color: Color,
     set_us: f64,
@@ -36,17 +37,25 @@ impl TimerBar {
             let timer = racing.min_by_key(|timer| timer.due).filter(|own| own.due < Time::NEVER)?;
             let label = meta.shown_name(timer.label);
             let card = Card { timer: Some(&label), ..card(meta, &frame.annotations, node, spot) };
-            let (area, color) = (card.timer_bar(), card.ink());
+            let (area, has_room_for_label) = (card.timer_bar(), card.names_timer());
+            let color = card.timer_color();
             Some(Self {
                 node: node.id,
                 label,
+                has_room_for_label,
                 area: Rect { x: area.x + spot.center.x, y: area.y + spot.center.y, ..area },
                 color,
                 set_us: timer.set_at.us() as f64,
                 due_us: timer.due.us() as f64,
             })
         };
-        frame.nodes.iter().zip(&geometry.spots).filter_map(bar).collect()
+        let mut bars: Vec<Self> = frame.nodes.iter().zip(&geometry.spots).filter_map(bar).collect();
+        let mut named = vec![];
+        // Of several bars for the same timer, only the first that has room for the name shows the name.
+        for bar in bars.iter_mut().filter(|bar| bar.has_room_for_label) {
+            if named.contains(&bar.label) { bar.label.clear() } else { named.push(bar.label.clone()) }
+        }
+        bars
     }
 
     /// Returns the bar's width at `now_us`, in pixels. The width shrinks to 0 as the timer runs out.

@@ -34,11 +34,7 @@ pub fn still(meta: &Meta, frame: &Frame, options: &Still<'_>) -> Picture {
 }
 
 /// Like [`still`], but returns the legend's entries instead of drawing the legend.
-pub(crate) fn without_legend(
-    meta: &Meta,
-    frame: &Frame,
-    options: &Still<'_>,
-) -> (Picture, Vec<legend::Entry>) {
+pub fn without_legend(meta: &Meta, frame: &Frame, options: &Still<'_>) -> (Picture, Vec<legend::Entry>) {
     let Still { width, height, placement, now_us, marked } = *options;
     let (mut shapes, entries) = if large_cluster::is_needed(frame) {
         let cluster = Cluster { meta, frame, positions: &Positions::of(frame, width, height), marked };
@@ -54,6 +50,8 @@ pub(crate) fn without_legend(
             View { meta, frame, drawing, marked, now_us: Some(now_us), interaction: Interaction::default() };
         (view.layers(), legend::entries(&view))
     };
+    // The keys tell the layers apart once the empty layers are gone.
+    shapes.iter_mut().zip(0..).for_each(|(layer, key)| layer.key = Some(key));
     retain_visible(&mut shapes);
     (Picture::new(width, height, shapes), entries)
 }

@@ -2,7 +2,7 @@
 
 use super::ORIGIN;
 use crate::geometry::{Point, Rect};
-use crate::path::PathData;
+use crate::path::{PathData, px};
 use crate::{Anchor, Color, Font, Picture, Shape};
 use playground_engine::protocol::Meta;
 
@@ -81,6 +81,15 @@ pub(crate) fn arrowhead(size: f64, color: Color) -> Shape {
 /// Returns the crown icon that marks a leader, without a fill or a stroke.
 pub fn crown(size: f64) -> Shape {
     polygon(&[(-8, 7), (-10, -6), (-4, 0), (0, -8), (4, 0), (10, -6), (8, 7)], size).class("crown")
+}
+
+/// Returns the head and shoulders that mark a client, without a fill or a stroke.
+pub(super) fn person(size: f64) -> Shape {
+    let [head, shoulders] = [0.2, 0.38].map(|share| px(share * size));
+    let [top, neck, left, right, bottom] = [-0.44, -0.04, -0.38, 0.38, 0.42].map(|share| px(share * size));
+    Shape::path(format!(
+        "M0 {top}A{head} {head} 0 0 0 0 {neck}A{head} {head} 0 0 0 0 {top}M{left} {bottom}A{shoulders} {shoulders} 0 0 1 {right} {bottom}Z"
+    ))
 }
 
 /// Returns the raised-hand icon that marks a candidate for leadership.

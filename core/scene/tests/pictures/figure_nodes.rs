@@ -2,8 +2,9 @@
 
 use crate::support::texts;
 use playground_core::registry::catalogue;
-use playground_core::view::{Frame, Lens};
-use playground_scene::figures::{Canvas, draw, node_targets, shown_nodes};
+use playground_core::view::{Frame, Lens, NodeFrame};
+use playground_course::live;
+use playground_scene::figures::{Canvas, draw, node_targets, shown_nodes, with_captions};
 use playground_scene::geometry::{Point, Rect};
 use playground_scene::{Anchor, Font, Picture, Shape};
 
@@ -112,4 +113,41 @@ fn on_a_phone_the_modulo_table_shows_the_spares_and_stays_in_one_block_after_a_j
         let count = texts(&picture).iter().filter(|(text, _)| text.content == heading).count();
         assert_eq!(count, 1, "{heading} at step {step}");
     }
+}
+
+#[test]
+fn in_a_large_cluster_a_figure_has_a_row_for_each_server_of_a_group_or_counts_those_without_one() {
+    let mut partial = vec![];
+    for entry in playground_quickjs::catalogue(catalogue()).all() {
+        for n in [7, 10] {
+            let mut recipe = live::recipe(entry);
+            recipe.params.retain(|(id, _)| id != "n");
+            recipe.params.push(("n".into(), n));
+            let Ok(mut session) = live::open(entry, &recipe) else { continue };
+            for command in live::commands(entry, live::main_actions(entry)[0], &session).unwrap_or_default() {
+                session.command(command).unwrap();
+            }
+            session.seek(session.present() + 150);
+            let (frame, figures) = (session.frame(&Lens::BARE), session.figures());
+            let shown = shown_nodes(&figures, entry.meta, &frame);
+            let canvas = Canvas { width: 366.0, height: 280.0, meta: entry.meta, frame: &frame };
+            let pictures = Vec::from_iter(figures.iter().map(|figure| with_captions(figure, &canvas)));
+            let text = Vec::from_iter(pictures.iter().flat_map(texts).map(|(text, _)| text.content.as_str()))
+                .join(" ");
+            let members = Vec::from_iter(frame.nodes.iter().filter(|node| node.view.role != "spare"));
+            let prefix = |node: &NodeFrame| node.name.trim_end_matches(char::is_numeric).to_owned();
+            for group in members.chunk_by(|one, next| prefix(one) == prefix(next)) {
+                let count = group.iter().filter(|node| shown.contains(&node.id)).count();
+                let missing = group.len() - count;
+                let is_counted =
+                    text.contains(&format!("{missing} more")) || text.contains(&format!("{count} of "));
+                if count > 1 && missing > 0 {
+                    partial.push((entry.meta.slug, n, is_counted));
+                }
+            }
+        }
+    }
+    let wanted =
+        [("pbft", 10), ("failure-detector", 7), ("byzantine-generals", 7), ("byzantine-generals", 10)];
+    assert_eq!(partial, wanted.map(|(slug, n)| (slug, n, true)));
 }

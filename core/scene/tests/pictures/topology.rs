@@ -194,11 +194,20 @@ fn counts_are_named_and_a_broadcast_is_labelled_once() {
 }
 
 #[test]
+fn a_timer_that_several_nodes_have_is_named_once() {
+    let picture = draw(&mut scenario_at("raft", Some("first-election"), 0), FULL, Placement::Ring, 0.0);
+    assert_eq!(with_class(&picture.shapes, "timer-bar").len(), 5);
+    assert_eq!(words(&picture, "timer-name"), ["election timeout"]);
+}
+
+#[test]
 fn only_the_leader_of_the_latest_term_is_dark() {
     let picture = draw(&mut scenario_at("raft", Some("twin-local-read"), 83), FULL, Placement::Ring, 0.0);
     let is_dark: Vec<bool> = with_class(&picture.shapes, "node-card")
         .iter()
-        .map(|card| card.style.fill == Some((Color::Ink, 1.0)))
+        .map(|card| {
+            card.style.fill.is_some_and(|(color, opacity)| Color::TONES.contains(&color) && opacity == 1.0)
+        })
         .collect();
     assert_eq!((is_dark[0], is_dark.iter().filter(|is_dark| **is_dark).count()), (false, 1));
     assert_eq!(

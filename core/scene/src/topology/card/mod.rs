@@ -1,6 +1,6 @@
 //! Draws a node as a card, for runs, large clusters and recordings alike.
 //!
-//! The term is in a tab on the upper left, status icons are on the upper right, and the icon of a leader or candidate is
+//! The term is in a tab on the upper left, status icons are on the upper right, and the icon of a leader, candidate or client is
 //! beside the name. Everything else is in rows under the name.
 //!
 //! All of a node's text is inside its card, so no message crosses a label.
@@ -11,7 +11,7 @@ use super::ORIGIN;
 use super::fill::Fill;
 use super::layout::card_size::CardSize;
 use super::markup::button;
-use super::symbols::{crown, hatching, jagged, mask, pause_sign, raised_hand, warning};
+use super::symbols::{crown, hatching, jagged, mask, pause_sign, person, raised_hand, warning};
 use crate::geometry::{Point, Rect};
 use crate::path::PathData;
 use crate::{Anchor, Color, Font, Shape, node_name};
@@ -33,7 +33,7 @@ pub(crate) struct Card<'a> {
     pub belief: Option<String>,
     /// A caption that names the term, ballot or other round that the node's counters refer to. Empty if the current step concerns that round.
     pub counted_for: String,
-    /// The name of the node's next timer, if that timer has a countdown bar.
+    /// The name of the node's next timer, if that timer has a countdown bar. Empty if another card names the same timer.
     pub timer: Option<&'a str>,
     pub fill: Option<Fill>,
     /// Whether the node is involved in a violation or a harmful anomaly, and so gets a warning icon.
@@ -66,7 +66,7 @@ impl<'a> Card<'a> {
         let share = if self.size.is_dot() {
             0.5
         } else if self.is_client {
-            0.3
+            0.38
         } else {
             0.1
         };
@@ -82,11 +82,16 @@ impl<'a> Card<'a> {
             && self.fill != Some(Fill::Reached)
     }
 
+    /// Returns the colour of the node's term, unless that term is outdated or has no colour.
+    fn epoch_color(&self) -> Option<Color> {
+        self.content.epoch.as_ref().filter(|epoch| !epoch.is_old)?.tone.map(Color::from)
+    }
+
     /// Returns the colour of the text.
     pub(crate) fn ink(&self) -> Color {
         match self.fill {
             _ if self.status == Status::Crashed => Color::Ink2,
-            _ if self.is_leader() => Color::Surface,
+            _ if self.is_leader() => self.epoch_color().map_or(Color::Surface, |_| Color::OnTone),
             Some(Fill::Reached) => Color::OnTone,
             _ => Color::Ink,
         }
@@ -107,11 +112,12 @@ impl<'a> Card<'a> {
     pub(crate) fn body(&self) -> Vec<Shape> {
         let width = (self.size.h / 8.0).min(2.0);
         let plain = if self.content.is_byzantine {
-            jagged(self.area()).stroke(Color::Ink, width)
+            jagged(self.area()).stroke(Color::Ink, width).fill(Color::Surface)
+        } else if self.is_client {
+            self.outline(0.0).stroke(Color::Edge, width / 2.0).fill(Color::Page)
         } else {
-            self.outline(0.0).stroke(Color::Edge, width)
-        }
-        .fill(Color::Surface);
+            self.outline(0.0).stroke(Color::Edge, width).fill(Color::Surface)
+        };
         let mut shapes = vec![];
         for sheet in (1..self.content.replicas.min(SHEETS_MAX)).rev() {
             let offset = 2.0 * width * sheet as f64;
@@ -119,13 +125,19 @@ impl<'a> Card<'a> {
         }
         let body = match self.fill {
             _ if self.status == Status::Crashed => plain.fill(Color::Inset),
-            _ if self.is_leader() => plain.fill(Color::Ink).stroke(Color::Ink, width),
+            _ if self.is_leader() => {
+                let color = self.epoch_color().unwrap_or(Color::Ink);
+                plain.fill(color).stroke(color, width)
+            }
             Some(fill) => {
                 // A tint needs an opaque card under it.
                 shapes.push(plain.clone());
                 fill.paint(plain)
             }
-            None => plain,
+            None => match self.epoch_color().filter(|_| !self.content.is_byzantine) {
+                Some(color) => plain.stroke(color, width),
+                None => plain,
+            },
         };
         shapes.push(
             if self.is_marked { body.stroke(Color::Danger, 2.0 * width) } else { body }.class("node-card"),
@@ -178,7 +190,7 @@ impl<'a> Card<'a> {
         }
     }
 
-    /// Draws the node's name, preceded by the icon of a leader or candidate if there is room.
+    /// Draws the node's name, preceded by the icon of a leader, candidate or client if there is room.
     fn heading(&self, y: f64, size: f64) -> Vec<Shape> {
         let (title, width) = self.title(size.round());
         let font = Font::new(size.round()).bold().fitted(&title, width);
@@ -189,7 +201,7 @@ impl<'a> Card<'a> {
             Rank::Leads if self.is_leader() => Some(crown(font.size).fill(self.ink())),
             Rank::Leads => Some(crown(font.size).stroke(self.ink(), 1.5)),
             Rank::Tries => Some(raised_hand(font.size)),
-            Rank::Plain => None,
+            Rank::Plain => self.is_client.then(|| person(font.size).fill(Color::Ink3)),
         };
         let x = if sign.is_some() { indent / 2.0 } else { 0.0 };
         let sign =
@@ -219,7 +231,9 @@ impl<'a> Card<'a> {
         let (background, ink) =
             if epoch.is_old { (Color::Surface, Color::Ink2) } else { (color, Color::OnTone) };
         Shape::group([
-            Shape::rect(area, 4.0).fill(background).stroke(color, 1.5),
+            Shape::rect(area, 4.0)
+                .fill(background)
+                .stroke(if self.is_leader() { Color::Surface } else { color }, 1.5),
             Shape::label(area.center(), Anchor::Middle, font, &text).fill(ink),
         ])
         .class("epoch")

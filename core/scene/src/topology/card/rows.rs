@@ -60,7 +60,7 @@ impl Card<'_> {
             } else {
                 self.size.h / 2.0 - 0.3 * size - ((rows.len() - index) as f64 - 0.5) * height
             };
-            shapes.push(self.row(*kind, text, Point::new(0.0, y)));
+            shapes.extend((!text.is_empty()).then(|| self.row(*kind, text, Point::new(0.0, y))));
         }
         shapes
     }
@@ -68,9 +68,18 @@ impl Card<'_> {
     /// Returns the rectangle of the timer's countdown bar at full length. Without the timer's name, the bar is thin enough to lie under any row.
     pub(crate) fn timer_bar(&self) -> Rect {
         let size = self.size.font.size;
-        let is_named = self.chosen_rows().iter().any(|(kind, _)| *kind == Kind::Timer);
-        let (height, margin) = if is_named { (0.25 * size, 0.3 * size) } else { (2.5, 2.25) };
+        let (height, margin) = if self.names_timer() { (0.25 * size, 0.3 * size) } else { (2.5, 2.25) };
         Rect::around(Point::new(0.0, self.size.h / 2.0 - margin), self.size.w * 0.76, height)
+    }
+
+    /// Returns whether the card has a row for the name of its timer.
+    pub(crate) fn names_timer(&self) -> bool {
+        self.chosen_rows().iter().any(|(kind, _)| *kind == Kind::Timer)
+    }
+
+    /// Returns the colour of the timer's bar.
+    pub(crate) fn timer_color(&self) -> Color {
+        self.epoch_color().filter(|_| self.ink() == Color::Ink).unwrap_or(self.ink())
     }
 
     fn text_width(&self) -> f64 {
@@ -120,8 +129,11 @@ impl Card<'_> {
         let counters = content.counters.iter().enumerate().flat_map(|(index, counter)| {
             wrapped(Kind::Counter(index), &counter.to_string().replace(" of ", "\u{a0}of\u{a0}"))
         });
-        let timer =
-            self.timer.filter(|_| content.counters.is_empty()).map(|label| wrapped(Kind::Timer, label));
+        let timer = self.timer.filter(|_| content.counters.is_empty()).map(|label| match label {
+            // The empty row keeps the bar as thick as the named bar.
+            "" => vec![(Kind::Timer, String::new())],
+            label => wrapped(Kind::Timer, label),
+        });
         // A crown or a client's shape already shows the role. Some protocols give a crashed node the role “crashed”.
         let role = if content.role == failure { "" } else { &content.role };
         [

@@ -40,7 +40,7 @@ enum Plan {
     RingAndCorners,
     /// The servers on a ring, and the clients under it.
     RingAndRow,
-    /// The servers on a ring, and the clients left of it.
+    /// The servers on a ring, and the clients right of it. Only this ring is off the centre.
     RingAndColumn,
     /// All nodes on one ring.
     SharedRing,
@@ -192,7 +192,7 @@ impl<'a> Cluster<'a> {
                 (&[Plan::Rows], &[Plan::Columns, Plan::SharedRing])
             }
             _ if self.clients.is_empty() => (&[Plan::SharedRing], &[]),
-            _ => (&[Plan::RingAndCorners, Plan::RingAndRow, Plan::RingAndColumn], &[Plan::SharedRing]),
+            _ => (&[Plan::RingAndCorners, Plan::RingAndRow], &[Plan::RingAndColumn, Plan::SharedRing]),
         }
     }
 
@@ -235,9 +235,10 @@ impl<'a> Cluster<'a> {
                     (bounds.right() + size.w / 2.0).min(area.right()),
                 ];
                 let ends = [(bounds.y - size.h / 2.0).max(area.y), area.y + area.h];
+                // A partition usually keeps the first client with the first servers, which are on the right.
                 put(
                     clients,
-                    ends.map(|y| [left, right].map(|x| Point::new(x, y))).concat().repeat(clients.len()),
+                    ends.map(|y| [right, left].map(|x| Point::new(x, y))).concat().repeat(clients.len()),
                 );
             }
             Plan::RingAndRow => {
@@ -245,17 +246,19 @@ impl<'a> Cluster<'a> {
                 put(servers, ring(servers.len(), Rect { h: area.h - depth, ..area }, size));
                 // Close together, the clients reach the far servers through the gap between the near ones.
                 let xs = spread(clients.len(), area.x, area.w, size.w + size.gap);
-                put(clients, xs.into_iter().map(|x| Point::new(x, area.y + area.h)).collect());
+                put(clients, xs.into_iter().rev().map(|x| Point::new(x, area.y + area.h)).collect());
             }
             Plan::RingAndColumn => {
                 let depth = (size.w + size.gap + 1.0).max(area.w / 5.0).min(area.w);
-                let bounds =
-                    ring_bounds(servers.len(), Rect { x: area.x + depth, w: area.w - depth, ..area }, size);
+                let bounds = ring_bounds(servers.len(), Rect { w: area.w - depth, ..area }, size);
                 put(servers, ring(servers.len(), bounds, size));
-                put(clients, column(clients.len(), bounds.x - depth));
+                put(clients, column(clients.len(), bounds.right() + depth));
             }
             Plan::SharedRing => {
-                put(&[&servers[..], clients].concat(), ring(servers.len() + clients.len(), area, size))
+                // The first client follows the first server, as it does in a corner.
+                let [(server, servers), (client, clients)] =
+                    [servers, clients].map(|nodes| nodes.split_at(nodes.len().min(1)));
+                put(&[server, client, servers, clients].concat(), ring(self.count(), area, size))
             }
             Plan::Hub => put(clients, ring(clients.len(), area, size)),
         }

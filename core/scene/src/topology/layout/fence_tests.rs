@@ -116,21 +116,6 @@ fn exactly_the_cut_links_are_marked_and_their_messages_stop_at_the_fence() {
 }
 
 #[test]
-fn separating_two_neighbours_from_the_rest_does_not_move_the_client() {
-    let moves = |first: u16| {
-        let mut session = find("raft").unwrap().open(&Recipe::new("raft")).unwrap();
-        let client = |session: &Session| {
-            stage(&session.frame(&Lens::BARE), Placement::Ring, 1_140.0, 620.0).spots[5].center
-        };
-        let before = client(&session);
-        let (from, to) = (0..6).map(NodeId).partition(|id| [first, (first + 1) % 5].contains(&id.0));
-        session.command(Command::Cut { from, to, ways: Ways::Both, fate: CutFate::Lose }).unwrap();
-        client(&session) != before
-    };
-    assert_eq!([0, 1, 2, 3, 4].map(moves), [false; 5]);
-}
-
-#[test]
 fn a_fence_heals_what_it_cuts_and_nothing_else() {
     let mut session = find("raft").unwrap().scenario("first-election").unwrap().session;
     let cut = |from: &[u16], to: &[u16]| {
@@ -223,14 +208,18 @@ fn a_bundle_of_messages_of_cut_links_stops_at_the_fence() {
 }
 
 #[test]
-fn on_a_small_stage_clients_change_places_to_be_on_their_sides() {
+fn a_partition_moves_no_node_and_keeps_the_first_client_beside_the_first_servers() {
     let mut session = find("raft").unwrap().scenario("partitioned-leader").unwrap().session;
-    let is_c1_left = [0, 130].map(|step| {
-        session.seek(step);
-        let spots = stage(&session.frame(&Lens::BARE), Placement::Ring, 366.0, 330.0).spots;
-        spots[5].center.x < spots[6].center.x
-    });
-    assert_eq!(is_c1_left, [true, false]);
+    for (w, h) in [(366.0, 330.0), (610.0, 620.0), (860.0, 400.0)] {
+        let [(whole, _), (cut, fences)] = [0, 130].map(|step| {
+            session.seek(step);
+            let frame = session.frame(&Lens::BARE);
+            let geometry = stage(&frame, Placement::Ring, w, h);
+            (geometry.spots.clone(), Fences::of(&frame, &geometry))
+        });
+        assert_eq!(whole, cut);
+        assert_eq!(fences.lines[0].label, "partition", "each side is in one piece at {w} px");
+    }
 }
 
 #[test]
@@ -249,17 +238,13 @@ fn the_mark_of_a_cut_link_is_on_no_working_link() {
 }
 
 #[test]
-fn many_sides_share_one_label_and_no_line_crosses_a_client() {
+fn many_sides_share_one_label() {
     let mut session = find("raft").unwrap().scenario("figure-7").unwrap().session;
     session.seek(346);
     let frame = session.frame(&Lens::BARE);
     let geometry = stage(&frame, Placement::Ring, 610.0, 620.0);
     let fences = Fences::of(&frame, &geometry);
     assert_eq!(fences.lines.iter().filter(|line| line.sign.is_some()).count(), 1);
-    for spot in geometry.spots.iter().filter(|spot| spot.kind == MemberKind::Client) {
-        let sides = spot.card().corners().map(|corner| fences.regions.side_at(corner));
-        assert_eq!(sides, [sides[0]; 4], "{spot:?}");
-    }
 }
 
 #[test]

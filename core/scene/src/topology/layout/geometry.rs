@@ -4,7 +4,6 @@
 
 use super::MARGIN;
 use super::arrangement::arrange;
-use super::clients::move_clients;
 use super::reserved::band_area;
 use super::roster::{Roster, Spot};
 use crate::arrows::Arrow;
@@ -35,11 +34,9 @@ pub struct Geometry {
 }
 
 impl Geometry {
-    /// Returns the layout of a frame on a stage of this size, with each client on its side of any partition.
+    /// Returns the layout of a frame on a stage of this size. A fault moves no node.
     pub fn of(frame: &Frame, place: TopologyPlace, placement: Placement, w: f64, h: f64) -> Self {
-        let mut geometry = Self::new(&Roster::of(frame, place), placement, w, h);
-        move_clients(&mut geometry, frame);
-        geometry
+        Self::new(&Roster::of(frame, place), placement, w, h)
     }
 
     /// Lays out the nodes in an area of `w` by `h` pixels, drawing them as large as will fit.

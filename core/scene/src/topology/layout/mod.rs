@@ -4,7 +4,6 @@ mod arrangement;
 #[cfg(test)]
 mod arrangement_tests;
 pub(super) mod card_size;
-mod clients;
 #[cfg(test)]
 mod fence_tests;
 pub(super) mod fences;

@@ -7,7 +7,7 @@ use std::f64::consts::TAU;
 
 /// The number of angles to try when searching for a straight line that separates the two sides of a partition.
 const DIRECTIONS: u8 = 72;
-/// The most nodes among which a client is joined to its side, by a path or by moving the client.
+/// The most nodes among which a client is joined to its side by a path.
 pub(super) const NODES_MAX: usize = 15;
 /// The number of intervals into which a border is divided for a path along that border.
 const PATH_STEPS: u8 = 6;
@@ -114,7 +114,7 @@ impl Regions {
 
     /// Returns whether a wide path leads from the node at `index` to a server, within the node's side.
     /// The first sites must be those of `nodes`.
-    pub(super) fn joins(&self, nodes: &[(Spot, usize)], index: usize, w: f64, h: f64) -> bool {
+    fn joins(&self, nodes: &[(Spot, usize)], index: usize, w: f64, h: f64) -> bool {
         let mut reached = self.piece(index, w, h).into_iter().filter_map(|site| nodes.get(site));
         reached.any(|(spot, _)| spot.kind == MemberKind::Server)
     }
@@ -138,7 +138,7 @@ impl Regions {
 
     /// Divides the drawing by the straight line that separates the two sides of a partition with the widest margin.
     /// Returns `None` unless there are exactly two sides and such a line exists.
-    pub(super) fn straight(nodes: &[(Spot, usize)]) -> Option<Self> {
+    fn straight(nodes: &[(Spot, usize)]) -> Option<Self> {
         let first = nodes.first()?.1;
         let mut others = nodes.iter().map(|(_, side)| *side).filter(|side| *side != first);
         let second = others.next().filter(|second| others.all(|side| side == *second))?;
