@@ -6,9 +6,6 @@ export const STALL_S = 15;
 /** How many seconds an import may be silent before a download of the same script tells whether bytes still arrive. */
 const IMPORT_SILENCE_S = 5;
 
-/** Fires `stall` when a download of this thread has stalled. WebAssembly's compiler does not pass on why its response has failed. */
-export const stalls = new EventTarget();
-
 /** @type {Set<{ silentS: number }>} */
 const watches = new Set();
 
@@ -39,11 +36,7 @@ function noteProgress() {
   for (const watch of watches) watch.silentS = 0;
 }
 
-/** Fires the event `stall`, and returns the error of the download. */
-function reportStall() {
-  stalls.dispatchEvent(new Event("stall"));
-  return new Error("The server has stopped answering");
-}
+const stallError = () => new Error("The server has stopped answering");
 
 /**
  * Reads a copy of a response to its end, so that progress is seen whenever and however the caller reads the original.
@@ -65,7 +58,7 @@ async function followBody(response) {
 export async function download(request, options = {}) {
   const controller = new AbortController();
   options.signal?.addEventListener("abort", () => controller.abort());
-  const stop = watchSilence(STALL_S, () => controller.abort(reportStall()));
+  const stop = watchSilence(STALL_S, () => controller.abort(stallError()));
   const responding = fetch(request, { ...options, signal: controller.signal });
   responding.then(followBody).then(stop, stop);
   return responding;
@@ -88,7 +81,7 @@ async function watchImport(url, signal) {
   await (await download(url, { cache: "no-store", signal })).blob();
   // The import has begun earlier, so it would have ended by now if it were only slow.
   await silence();
-  throw reportStall();
+  throw stallError();
 }
 
 /** @type {Map<string, number>} How often each script has failed. */
@@ -106,9 +99,10 @@ export function forgetImport(url) {
 /**
  * Like `import`, but a stall rejects. A browser remembers a failed import by its address, so each further attempt has its own.
  *
- * @param {string} url An absolute address.
+ * @param {string | Blob} url An absolute address, or the script itself.
  */
 export async function importScript(url) {
+  if (typeof url !== "string") return import(URL.createObjectURL(url));
   const failures = importFailures.get(url) ?? 0;
   const address = failures ? `${url}?attempt=${failures + 1}` : url;
   const controller = new AbortController();
@@ -123,7 +117,7 @@ export async function importScript(url) {
 }
 
 /**
- * Downloads a WebAssembly module. The frames of `<quorum-playground>` elements and their workers share one download.
+ * Downloads a WebAssembly module. The frames of `<quorum-playground>` elements share one download.
  *
  * @param {string} url
  * @param {string} site The address of the site's folder.

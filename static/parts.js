@@ -1,5 +1,7 @@
 // Loads the parts of a split page. `xtask/src/split.rs` writes their files, and bundles this script with the base's bindings.
 
+import { readPartFile } from "./part-file.js";
+
 /** @typedef {WebAssembly.Exports & { __indirect_function_table: WebAssembly.Table }} BaseExports */
 
 /**
@@ -10,35 +12,22 @@
 const instances = new Map();
 
 /**
- * Returns a custom section of a part's file.
- *
- * @param {WebAssembly.Module} file
- * @param {string} name
- */
-function section(file, name) {
-  const [bytes] = WebAssembly.Module.customSections(file, name);
-  if (!bytes) throw new Error(`A part of the page lacks the section ${name}`);
-  return bytes;
-}
-
-/**
- * Downloads a part, and instantiates its chunks. Each chunk writes its functions and its data into the base's table and memory.
+ * Downloads a file and those that it needs, and instantiates their chunks. Each chunk writes its functions and its data into the base's table and memory.
  *
  * @param {string} name
  * @param {BaseExports} base
  */
 async function loadPart(name, base) {
-  /** @type {{ fetchPart: (name: string) => Promise<ArrayBuffer> }} */
+  /** @type {{ fetchFile: (name: string) => Promise<ArrayBuffer> }} */
   const loader = Reflect.get(globalThis, "playgroundLoader");
-  const file = await WebAssembly.compile(await loader.fetchPart(name));
-  /** @type {string[]} */
-  const chunks = JSON.parse(new TextDecoder().decode(section(file, "chunks")));
-  for (const chunk of chunks.filter((own) => !instances.has(own))) {
-    const instance = WebAssembly.instantiate(section(file, chunk), { __wasm_split: base });
+  const { chunks, needs } = await readPartFile(await loader.fetchFile(name));
+  for (const [chunk, bytes] of chunks) {
+    if (instances.has(chunk)) continue;
+    const instance = WebAssembly.instantiate(bytes, { __wasm_split: base });
     instances.set(chunk, instance);
     instance.catch(() => instances.delete(chunk));
   }
-  await Promise.all(chunks.map((chunk) => instances.get(chunk)));
+  await Promise.all([...Array.from(chunks.keys(), (chunk) => instances.get(chunk)), ...needs.map((other) => loadPart(other, base))]);
 }
 
 /**

@@ -1,46 +1,58 @@
-// The script of the Web Worker: loads the worker's module, which lies beside it, and hands it the port that the page sends.
+// The script of a Web Worker. It starts an instance of the page's module, and hands it the port that the page sends.
+// The page downloads the files: see `loader/workers.js`. A saved HTML file runs this script as a classic one, so it has no exports.
 
-import { downloadModule, importScript, stalls } from "./download.js";
+import { importScript } from "./download.js";
 import { compileModule } from "./modules/engine.js";
 import { holdLock } from "./worker-lock.js";
 
 /** How long the module may work before it reads its messages again, in milliseconds. */
 const SLICE_MS = 40;
-const FOLDER = new URL(".", import.meta.url).href;
-const SITE = new URL("..", FOLDER).href;
-/** `xtask/src/post_build.rs` fills in this folder's name. */
-const PROGRAMS = `${SITE}PROGRAMS-FOLDER/`;
 
 /**
- * Starts an interpreter of programs, as `loader.js` does in the page.
+ * Asks the page for a file.
+ *
+ * @template File
+ * @param {{ script: string } | { wasm: string }} wanted
+ * @returns {Promise<File>}
+ */
+function ask(wanted) {
+  const { port1, port2 } = new MessageChannel();
+  postMessage(wanted, { transfer: [port2] });
+  return new Promise((resolve, reject) => {
+    port1.onmessage = ({ data }) => (data ? resolve(data) : reject(new Error(`${Object.values(wanted)} could not be loaded`)));
+  });
+}
+
+/** @type {(wasm: string) => Promise<ArrayBuffer>} */
+const fetchFile = (wasm) => ask({ wasm });
+
+/**
+ * @template {keyof import("./loader/files.js").Scripts} Name
+ * @param {Name} script
+ * @returns {Promise<import("./loader/files.js").Scripts[Name]>}
+ */
+async function loadScript(script) {
+  return importScript(await ask({ script }));
+}
+
+/**
+ * Starts an interpreter of programs.
  *
  * @param {import("./programs/interpreter.js").Settings} settings
  */
 async function loadInterpreter(...settings) {
-  /** @type {[typeof import("./programs/interpreter.js"), Response]} */
-  const [{ startInterpreter }, wasm] = await Promise.all([importScript(`${PROGRAMS}interpreter.js`), downloadModule(`${PROGRAMS}quickjs.wasm`, SITE)]);
-  if (!wasm.ok) throw new Error(`${wasm.url} answered ${wasm.status}`);
-  return startInterpreter(await wasm.arrayBuffer(), settings);
+  const [{ startInterpreter }, wasm] = await Promise.all([loadScript("interpreter"), fetchFile("interpreter")]);
+  return startInterpreter(wasm, settings);
 }
 
 /** @param {MessagePort} port */
 async function serve(port) {
-  const locking = holdLock();
-  /** @type {import("./loader.js").WorkerBindings} */
-  const bindings = await importScript(`${FOLDER}worker.js`);
-  await bindings.default({ module_or_path: await downloadModule(`${FOLDER}worker_bg.wasm`, SITE) });
-  await locking;
-  bindings.reportPanics(reportError);
-  bindings.serve(port, SLICE_MS);
+  const [bindings, base] = await Promise.all([loadScript("page"), fetchFile("page"), holdLock()]);
+  await bindings.default({ module_or_path: base });
+  bindings.startWorker(reportError);
+  await bindings.serve(port, SLICE_MS);
 }
 
-Object.assign(globalThis, { playgroundLoader: { compileModule, loadInterpreter } });
-// `watchWorker` in `loader.js` reads these messages.
-postMessage({ hasStarted: true });
-let hasStalled = false;
-stalls.addEventListener("stall", () => {
-  hasStalled = true;
-  postMessage({ hasStalled });
-});
+Object.assign(globalThis, { playgroundLoader: { compileModule, fetchFile, loadInterpreter } });
 // Unlike an unhandled rejection, a reported error reaches the page, as the worker's `error` event. The page then tries its own thread.
-addEventListener("message", (event) => serve(event.data).catch((error) => hasStalled || reportError(error)), { once: true });
+addEventListener("message", (event) => serve(event.data).catch((error) => reportError(error)), { once: true });

@@ -1,4 +1,4 @@
-// A browser fires no event when it ends a worker. But it releases the worker's locks, so `watchWorker` in `loader.js` waits for a lock.
+// A browser fires no event when it ends a worker. But it releases the worker's locks, so `loader/workers.js` waits for a lock.
 
 /** Takes a lock for the rest of this worker's life, and sends its name to the page. */
 export async function holdLock() {

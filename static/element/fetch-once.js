@@ -1,4 +1,4 @@
-// Lets the frames of `<quorum-playground>` elements and their workers share one download of a WebAssembly module, whatever
+// Lets the frames of `<quorum-playground>` elements share one download of a WebAssembly module, whatever
 // caching headers the server sends. It runs on the site's origin: a host page never supplies the bytes.
 
 /** @typedef {(url: string) => Promise<Response>} Download */
@@ -13,7 +13,7 @@ const DOWNLOAD_MS = 20_000;
 const rank = Math.random();
 /** @type {BroadcastChannel | undefined} */
 let channel;
-/** @type {Map<string, Blob>} The modules that have been sent on the channel. A worker's module outlives it in the frames. */
+/** @type {Map<string, Blob>} The modules that have been sent on the channel. */
 const modules = new Map();
 /** @type {Map<string, { isDownloading: boolean, isPromised: boolean, wake?: (value?: unknown) => void }>} */
 const wanted = new Map();

@@ -1,4 +1,4 @@
-// Saves a run or a lesson as one HTML file that needs no server. `loader.js` imports this script on first use.
+// Saves a run or a lesson as one HTML file that needs no server. `loader/on-demand.js` imports this script on first use.
 // The file is built as elements and then serialised, so a title or a lesson cannot become markup. See docs/offline.md.
 
 /**
@@ -19,7 +19,7 @@
  * @property {string} pageScript
  * @property {string} pageWasm
  * @property {Map<string, string>} parts The address of each part of the page's module, by name.
- * @property {string} workerFolder
+ * @property {string} workerScript
  * @property {string} [programsFolder] Set only if the file needs the interpreter and the editor.
  */
 
@@ -177,7 +177,7 @@ function contentMeta({ lesson, fragment }) {
  */
 function fileBody(original) {
   const body = element("body", { "data-state": "loading" }, ...original.cloneNode(true).childNodes);
-  for (const unwanted of body.querySelectorAll("script, #no-load p:not(.cause-unknown)")) unwanted.remove();
+  for (const unwanted of body.querySelectorAll("script, template, #no-load p:not(.cause-unknown)")) unwanted.remove();
   body.querySelector("#no-load p")?.replaceChildren("This file is incomplete, or this browser is too old to unpack it.");
   return body;
 }
@@ -196,11 +196,9 @@ async function assemble(content, site, onProgress) {
   const icons = linkedUrls("icon").map((url) => fetchDataUrl(url, "image/svg+xml"));
   const blocks = [
     fetchSource("LICENSE-Inter.txt").then((text) => element("script", { type: "text/plain", id: "font-license" }, text)),
-    sibling("start-worker.js").then((text) => element("script", { type: "text/plain", id: "start-worker" }, text)),
+    fetchSource(site.workerScript).then((text) => element("script", { type: "text/plain", id: "start-worker" }, text)),
     ...Object.entries(PROGRAM_FILES).flatMap(([id, name]) => (site.programsFolder ? packedFile(id, site.programsFolder + name) : [])),
     ...Array.from(site.parts, ([name, url]) => packedFile(`${name}-wasm`, url)),
-    packedFile("worker-script", `${site.workerFolder}worker.js`),
-    packedFile("worker-wasm", `${site.workerFolder}worker_bg.wasm`),
     packedFile("page-script", site.pageScript),
     // This comes last, so that a file that is cut off fails at once, and not when a tool is first used.
     packedFile("page-wasm", site.pageWasm),

@@ -1,4 +1,4 @@
-// The first script of a saved HTML file. It sets the address, and gives `loader.js` the modules that `save.js` has packed.
+// The first script of a saved HTML file. It sets the address, and gives `loader.js` the files that `save.js` has packed.
 
 (function () {
   const SCRIPT = "text/javascript";
@@ -25,38 +25,15 @@
     return new Response(stream, { headers: { "content-type": type } });
   }
 
-  /**
-   * Each use of a tool starts a worker, so its files are unpacked only once.
-   *
-   * @type {Promise<import("./start-worker.js").Files> | undefined}
-   */
-  let workerFiles;
-
-  /** @param {string} name */
-  async function unpackModule(name) {
-    const [script, wasm] = await Promise.all([unpack(`${name}-script`, SCRIPT), unpack(`${name}-wasm`, WASM)]);
-    return { script: await script.blob(), wasm: await wasm.blob() };
-  }
-
-  async function unpackWorker() {
-    const interpreter = document.getElementById("interpreter-wasm") && (await unpackModule("interpreter"));
-    return { ...(await unpackModule("worker")), interpreter };
-  }
-
-  /** @type {import("../loader.js").Modules} */
-  const packedModules = {
-    importScript: async (name) => import(URL.createObjectURL(await (await unpack(`${name}-script`, SCRIPT)).blob())),
+  /** @type {import("../loader/files.js").Source} */
+  const packedFiles = {
+    script: async (name) => (await unpack(`${name}-script`, SCRIPT)).blob(),
     fetchWasm: (name) => unpack(`${name}-wasm`, WASM),
-    startWorker() {
+    newWorker() {
       const url = URL.createObjectURL(new Blob([blockText("start-worker")], { type: SCRIPT }));
       // Chromium starts no module worker for a page from `file://`.
       const worker = new Worker(url);
       URL.revokeObjectURL(url);
-      workerFiles ??= unpackWorker();
-      workerFiles.then(
-        (files) => worker.postMessage(files),
-        () => worker.dispatchEvent(new Event("error")),
-      );
       return worker;
     },
   };
@@ -76,6 +53,6 @@
     }
   }
 
-  Object.assign(globalThis, { packedModules });
+  Object.assign(globalThis, { packedFiles });
   setAddress();
 })();

@@ -6,8 +6,6 @@ use crate::browser::Browser;
 use crate::clock;
 use crate::visit::Visit;
 
-const SKIP_TOUR: &str = "try { localStorage.setItem('quorum-playground.met', 'yes') } catch {}";
-
 const EXPAND_ALL: &str = "try { for (const part of ['lanes', 'controls']) localStorage.setItem('quorum-playground.' + part, 'open') } catch {}";
 
 /// A script that removes the service worker API, as browsers do on an insecure origin.
@@ -35,7 +33,6 @@ pub(crate) fn script(visit: &Visit) -> String {
     let parts = [
         (visit.browser != Browser::Chromium).then_some(RECORD_ERRORS),
         Some(REFUSE_TO_PERSIST),
-        (!visit.is_new).then_some(SKIP_TOUR),
         visit.is_expert.then_some(EXPAND_ALL),
         (!visit.has_service_worker).then_some(REMOVE_SERVICE_WORKERS),
         visit.has_manual_clock.then_some(clock::INSTALL),

@@ -31,7 +31,7 @@ pub struct Visit {
     pub is_still: bool,
     /// Headers that the site's host sends.
     pub host: Host,
-    /// Whether to simulate a first-time visitor, for whom the page starts its guided tour.
+    /// Whether to simulate a first-time visitor, who gets the front page at an empty address.
     pub is_new: bool,
     /// Whether the page starts with the space-time diagram and all controls expanded, as if remembered from an earlier visit.
     pub is_expert: bool,
@@ -188,7 +188,7 @@ impl Visit {
         suffix: &str,
         test: impl FnOnce(&mut Page) -> Result<()>,
     ) {
-        // Without a link a returning visitor gets an empty run, and most tests need one in which something has happened.
+        // Most tests need a run in which something has happened.
         let suffix = if suffix.is_empty() && !self.is_new { "#raft@174" } else { suffix };
         let opened = self.serve(folder, prefix).and_then(|server| {
             let mut page = Page::open(&self, &server.url(suffix))?;

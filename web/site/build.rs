@@ -1,4 +1,4 @@
-//! Prepares the page of a release for splitting. Other builds have no split points, because only a split module can call them.
+//! Prepares the module of a release for splitting. Other builds have no split points, because only a split module can call them.
 
 use std::env;
 

@@ -1,6 +1,6 @@
-//! The parts of the page's WebAssembly module that load on demand.
+//! The parts of the WebAssembly module that load on demand. The page and each worker have their own instance of the module.
 //!
-//! A part is a function that registers a protocol or some components, with all the code that only this function reaches. A
+//! A part is a function that registers a protocol, some components or some jobs, with all the code that only this function reaches. A
 //! release declares how to download each part. Any other build calls all these functions at its start, and declares nothing.
 
 use futures::future::LocalBoxFuture;
@@ -23,18 +23,25 @@ pub const INSPECTOR: &str = "inspector";
 pub const MEASURES: &str = "measures";
 /// The part that shows a presentation.
 pub const SLIDES: &str = "slides";
+/// The part that answers a worker's requests.
+pub const SERVER: &str = "server";
 
 /// Downloads a part and calls its function. Yields whether the download has succeeded.
 pub type Download = fn() -> LocalBoxFuture<'static, bool>;
 
 thread_local! {
     /// The parts that have not loaded yet, by name. A protocol's part is named by its slug.
-    static MISSING: RefCell<BTreeMap<&'static str, Download>> = const { RefCell::new(BTreeMap::new()) };
+    static MISSING: RefCell<BTreeMap<String, Download>> = const { RefCell::new(BTreeMap::new()) };
+}
+
+/// Returns the name of the part that adds the model checker to the part `name`, which is a protocol or [`PROGRAMS`].
+pub fn checker_of(name: &str) -> String {
+    format!("{name}-checker")
 }
 
 /// Declares that the part `name` must be downloaded before it is used.
-pub fn declare(name: &'static str, download: Download) {
-    MISSING.with_borrow_mut(|missing| missing.insert(name, download));
+pub fn declare(name: &str, download: Download) {
+    MISSING.with_borrow_mut(|missing| missing.insert(name.to_owned(), download));
 }
 
 /// Returns whether the part `name` can be used without a download.

@@ -6,11 +6,12 @@ use crate::folder::read;
 use crate::{function_order, split};
 
 /// The paths under which the base may have no function.
-const FORBIDDEN_CODE: [&str; 7] = [
+const FORBIDDEN_CODE: [&str; 8] = [
     "playground_byzantine::",
     "playground_consensus::",
     "playground_coordination::",
     "playground_replication::",
+    "playground_engine::checker::search::",
     "playground_program::call::",
     "playground_transactions::checker::",
     "playground_web::worker::server::",

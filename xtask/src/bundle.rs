@@ -1,4 +1,4 @@
-//! Bundles the scripts of the page, of its workers, of the search, of the vote page and of `static/programs/` with the [libraries](crate::libraries) that they import.
+//! Bundles the scripts of the page, of its workers, of the element, of the search, of the vote page and of `static/programs/` with the [libraries](crate::libraries) that they import.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -30,6 +30,18 @@ pub(crate) fn write_for_page(folder: &Path) -> Result<()> {
 /// Bundles the script `start-worker.js` into `folder`.
 pub(crate) fn write_for_worker(folder: &Path) -> Result<()> {
     bundle(&Libraries::install()?, &["start-worker.js"], folder)
+}
+
+/// Bundles the script of the element as `quorum-playground.js` into `folder`.
+pub(crate) fn write_for_element(folder: &Path) -> Result<()> {
+    let libraries = Libraries::install()?;
+    let mut esbuild = program(libraries.esbuild());
+    esbuild
+        .arg(root().join("static/element-script/main.js"))
+        .args(OPTIONS)
+        .args(["--bundle", "--format=iife"]);
+    run(esbuild
+        .arg(format!("--outfile={}", std::path::absolute(folder)?.join("quorum-playground.js").display())))
 }
 
 /// Bundles the script `search.js` into `folder`.

@@ -49,6 +49,7 @@ mod notices;
 mod npm_package;
 mod package;
 mod packages;
+mod packing;
 mod post_build;
 mod previews;
 mod publish;
@@ -63,6 +64,7 @@ mod specs;
 mod split;
 mod test_output;
 mod tools;
+mod unused_types;
 mod wasm_opt;
 
 use std::path::PathBuf;

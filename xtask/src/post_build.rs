@@ -2,7 +2,7 @@
 //! them, [splits](crate::split), [optimises](crate::wasm_opt) and [sorts the functions](crate::function_order) of a release,
 //! and adds hashes to the built site.
 //!
-//! **The hashes of folders.** Trunk puts a hash into the name of every file but a worker's and those that it copies. The hook
+//! **The hashes of folders.** Trunk puts a hash into the name of every file but those that it copies or that the hook writes. The hook
 //! puts one into the names of the folders `page`, `programs`, `modules`, `search`, `worker`, `standalone`, `prechecked`, `first-screens` and `vote`, and writes them into the pages. A page
 //! therefore gets its own scripts or none, even if the site is updated while it is open or the browser has cached older ones.
 //!
@@ -27,8 +27,6 @@ use crate::split::SplitPage;
 
 /// Stands for the scripts' hashes in the content policy of `static/index.html`.
 const SCRIPT_HASHES: &str = "'sha256-INLINE-SCRIPTS'";
-/// Stands for the name of the folder `programs` in `static/index.html` and `static/start-worker.js`.
-const PROGRAMS_FOLDER: &str = "PROGRAMS-FOLDER";
 /// Stands for the names of the page's parts in `static/index.html`.
 const PART_NAMES: &str = "PART-NAMES";
 /// Stands for the build's hash in `static/index.html`.
@@ -72,6 +70,7 @@ pub(crate) fn run() -> Result<()> {
     crate::bundle::write_example_module(&site.join("modules"))?;
     crate::search::write(&site.join("search"), is_release)?;
     crate::bundle::write_for_worker(&site.join("worker"))?;
+    crate::bundle::write_for_element(&site.join("element"))?;
     crate::bundle::write_for_vote(&site.join("vote"))?;
     crate::manual::write(&site, is_release)?;
     crate::previews::write(&site, crate::previews::site_address()?.as_deref())?;
@@ -100,15 +99,11 @@ fn link_split_page(site: &Path, [script, module]: &[String; 2], parts: &[String]
 }
 
 fn complete(site: &Path) -> Result<()> {
-    let programs = add_hash(site, "programs")?;
-    let worker_script = site.join("worker/start-worker.js");
-    fs::write(&worker_script, fs::read_to_string(&worker_script)?.replace(PROGRAMS_FOLDER, &programs))?;
-
     let vote_page = fs::read_to_string(site.join(VOTE_PAGE))?;
     fs::write(site.join(VOTE_PAGE), vote_page.replace("VOTE-FOLDER", &add_hash(site, "vote")?))?;
 
     let page = join_style_sheets(site, &fs::read_to_string(site.join(PAGE))?)?;
-    let page = replace(&page, PROGRAMS_FOLDER, &programs)?;
+    let page = replace(&page, "PROGRAMS-FOLDER", &add_hash(site, "programs")?)?;
     let loader = format!("loader-{}.js", &sha256(&fs::read(site.join(LOADER))?)[..16]);
     fs::rename(site.join(LOADER), site.join(&loader))?;
     let page = replace(&page, "LOADER-SCRIPT", &loader)?;
@@ -265,11 +260,12 @@ mod tests {
     fn completed(lesson: &str, script: &str) -> Result<(String, String)> {
         let site = tempfile::tempdir()?;
         let page = format!(
-            "{PROGRAMS_FOLDER} WORKER-FOLDER {SCRIPT_HASHES} STANDALONE-FOLDER PRECHECKED-FOLDER MODULES-FOLDER SEARCH-FOLDER \
+            "PROGRAMS-FOLDER WORKER-FOLDER {SCRIPT_HASHES} STANDALONE-FOLDER PRECHECKED-FOLDER MODULES-FOLDER SEARCH-FOLDER \
              LOADER-SCRIPT FIRST-SCREENS-FOLDER FIRST-SCREEN-NAMES [{BUILD_HASH}]<script>{script}</script>"
         );
         let others = [
             "programs/editor.js",
+            "worker/start-worker.js",
             "standalone/save.js",
             "prechecked/a.bin",
             "search/texts.json",
@@ -281,12 +277,7 @@ mod tests {
             "hosts/plain.html",
             "course/.DS_Store",
         ];
-        let files = [
-            (PAGE, page.as_str()),
-            (SERVICE_WORKER, EMPTY_BUILD),
-            ("course/a.md", lesson),
-            ("worker/start-worker.js", PROGRAMS_FOLDER),
-        ];
+        let files = [(PAGE, page.as_str()), (SERVICE_WORKER, EMPTY_BUILD), ("course/a.md", lesson)];
         for (path, text) in files.into_iter().chain(others.map(|path| (path, ""))) {
             let path = site.path().join(path);
             fs::create_dir_all(path.parent().context("a file has a folder")?)?;
@@ -307,16 +298,6 @@ mod tests {
         assert_eq!(build["files"]["course/a.md"], "ba7816bf8f01cfea");
         assert_eq!(build["files"].as_object().context("files")?.len(), 12, "{build}");
         assert!(!completed("abd", "")?.0.contains(hash), "a changed lesson makes another build");
-        Ok(())
-    }
-
-    #[test]
-    fn the_page_and_the_worker_name_the_same_folder_of_programs() -> Result<()> {
-        let (page, script) = completed("", "")?;
-        let files = &serde_json::from_str::<Value>(&script)?["files"];
-        let [programs, worker, ..] = Vec::from_iter(page.split(' '))[..] else { panic!("{page}") };
-        assert_eq!(files[format!("{programs}/editor.js")], sha256(b"")[..LISTED_DIGITS]);
-        assert_eq!(files[format!("{worker}/start-worker.js")], sha256(programs.as_bytes())[..LISTED_DIGITS]);
         Ok(())
     }
 
@@ -364,18 +345,17 @@ mod tests {
     }
 
     #[test]
-    fn a_change_to_any_file_of_the_worker_changes_its_hash() -> Result<()> {
-        let folder = env::temp_dir().join(format!("xtask-worker-{}", std::process::id()));
-        fs::create_dir_all(&folder)?;
+    fn a_change_to_any_file_of_a_folder_changes_its_hash() -> Result<()> {
+        let folder = tempfile::tempdir()?;
         let hash_with = |script: &str, module: &str| {
-            fs::write(folder.join("worker.js"), script)?;
-            fs::write(folder.join("worker_bg.wasm"), module)?;
-            folder_hash(&folder)
+            fs::write(folder.path().join("base.js"), script)?;
+            fs::write(folder.path().join("base_bg.wasm"), module)?;
+            folder_hash(folder.path())
         };
         let first = hash_with("a", "b")?;
         assert_ne!(hash_with("c", "b")?, first);
         assert_ne!(hash_with("a", "c")?, first);
         assert_eq!(hash_with("a", "b")?, first);
-        Ok(fs::remove_dir_all(folder)?)
+        Ok(())
     }
 }

@@ -14,7 +14,7 @@ use crate::generate::program_path;
 use crate::install::try_prebuilt;
 use crate::tools::{MDBOOK_VERSION, Tool, Toolbox};
 
-/// The crate that contains the binaries of the page and the workers.
+/// The crate that contains the program of the page and its workers.
 pub(crate) const PACKAGE: &str = "playground-site";
 /// The environment variable that tells [`PACKAGE`] and Trunk's hook the slugs of a site with only some protocols, separated by commas.
 pub(crate) const PROTOCOLS_VARIABLE: &str = "PLAYGROUND_PROTOCOLS";
@@ -114,7 +114,7 @@ pub(crate) fn build(protocols: &Protocols) -> Result<()> {
     Ok(())
 }
 
-/// Finds or installs the build tools while compiling the page and its workers in parallel, so that Trunk can reuse the result.
+/// Finds or installs the build tools while compiling the page in parallel, so that Trunk can reuse the result.
 /// This saves time because installing a tool may mean compiling it, and neither job alone keeps all cores busy.
 fn gather_while_compiling(profile: &str, protocols: &Protocols) -> Result<Toolbox> {
     // Validate the site's address now, because Trunk's hook would report a bad address only after compilation.

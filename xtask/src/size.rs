@@ -55,7 +55,8 @@ struct Size {
 /// The sizes of a site.
 #[derive(Debug)]
 pub(crate) struct Sizes {
-    worker: Size,
+    /// The base and all parts of the module.
+    page: Size,
     /// The interpreter and the editor.
     programs: Size,
     /// The size of the example WASI module.
@@ -78,7 +79,7 @@ impl Sizes {
             let folder = entries(site)?.into_iter().find(|path| path.join(name).is_file());
             folder.with_context(|| format!("the site has no {name}"))
         };
-        let (worker_folder, programs_folder) = (folder_with("worker_bg.wasm")?, folder_with("quickjs.wasm")?);
+        let programs_folder = folder_with("quickjs.wasm")?;
         let (lessons_folder, modules_folder) = (folder_with("raft.bin")?, folder_with("example.wasm")?);
         let search_folder = folder_with("texts.json")?;
         let manual_folder = site.join(manual::FOLDER);
@@ -90,7 +91,6 @@ impl Sizes {
             path.is_dir()
                 && ![
                     &page_folder,
-                    &worker_folder,
                     &programs_folder,
                     &modules_folder,
                     &manual_folder,
@@ -105,14 +105,14 @@ impl Sizes {
             other_files.extend(files(folder)?);
         }
         let measure = |paths: &[PathBuf]| measure(toolbox.equip(&mut program("node")), quality, paths);
-        let worker = measure(&files(&worker_folder)?)?;
+        let page = measure(&files(&page_folder)?)?;
         let budget = fs::read_to_string(root().join("tests/budget.toml"))?.parse()?;
         let programs = measure(&files(&programs_folder)?)?;
         let modules = measure(&files(&modules_folder)?)?;
         let search = measure(&files(&search_folder)?)?;
         let manual = measure(&files_under(&manual_folder)?)?;
         let (lessons, rest) = (measure(&files(&lessons_folder)?)?, measure(&other_files)?);
-        Ok(Self { worker, programs, modules, manual, search, lessons, rest, quality, budget })
+        Ok(Self { page, programs, modules, manual, search, lessons, rest, quality, budget })
     }
 
     /// Returns each part with its size and its ceiling in bytes.
@@ -123,7 +123,7 @@ impl Sizes {
             Ok((name, size, bytes_max.with_context(|| format!("tests/budget.toml lacks {key}"))?.try_into()?))
         };
         [
-            ("worker", self.worker),
+            ("page", self.page),
             ("programs", self.programs),
             ("modules", self.modules),
             ("manual", self.manual),
@@ -157,7 +157,7 @@ impl Sizes {
         let over: Vec<_> =
             parts.filter(|(_, size, max)| size.brotli_bytes > *max).map(|(name, ..)| name).collect();
         ensure!(over.is_empty(), "larger than tests/budget.toml allows: {}", over.join(" and "));
-        Ok(format!("worker {} KB (brotli {})", kilobytes(self.worker.brotli_bytes), self.quality as u8))
+        Ok(format!("page {} KB (brotli {})", kilobytes(self.page.brotli_bytes), self.quality as u8))
     }
 }
 
@@ -194,13 +194,13 @@ mod tests {
 
     #[test]
     fn a_part_may_reach_its_ceiling_but_not_exceed_it() {
-        let check = |worker, programs| {
+        let check = |page, programs| {
             let size = |brotli_bytes| Size { raw_bytes: 0, gzip_bytes: 0, brotli_bytes };
-            let budget = "worker_brotli_bytes_max = 1500\n\
+            let budget = "page_brotli_bytes_max = 1500\n\
                           programs_brotli_bytes_max = 300\nsearch_brotli_bytes_max = 1\nmanual_brotli_bytes_max = 1\n\
                           lessons_brotli_bytes_max = 1\nrest_brotli_bytes_max = 1\nmodules_brotli_bytes_max = 1";
             let sizes = Sizes {
-                worker: size(worker),
+                page: size(page),
                 programs: size(programs),
                 modules: size(1),
                 manual: size(1),
@@ -212,7 +212,7 @@ mod tests {
             };
             sizes.check().unwrap_or_else(|error| error.to_string())
         };
-        assert_eq!(check(1_001, 300), "worker 2 KB (brotli 5)");
-        assert_eq!(check(1_501, 301), "larger than tests/budget.toml allows: worker and programs");
+        assert_eq!(check(1_001, 300), "page 2 KB (brotli 5)");
+        assert_eq!(check(1_501, 301), "larger than tests/budget.toml allows: page and programs");
     }
 }

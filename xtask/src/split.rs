@@ -1,9 +1,9 @@
 //! Splits the page's module of a release into a base and parts, at the functions of `web/site/src/split_points.rs`.
 //!
-//! The splitter writes one *chunk* for each set of parts that share some code, which makes hundreds of small modules. So that a
-//! part takes one request, its file holds all the chunks that it needs. `static/parts.js` reads that file.
+//! The splitter writes one *chunk* for each set of parts that share some code, which makes a thousand small modules.
+//! [`crate::packing`] puts them into few files.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -14,6 +14,7 @@ use wasm_split_cli_support::{Options, transform};
 
 use crate::command::{WASM_TARGET, program, root, run, target_folder};
 use crate::folder::read;
+use crate::packing;
 use crate::tools::{Tool, Toolbox};
 
 /// The script from which the base imports a function for each part.
@@ -45,22 +46,30 @@ impl SplitPage {
         Ok(page)
     }
 
-    /// Replaces the chunks by a file for each part, such as `multi-paxos.wasm`. Returns the parts' names.
+    /// Replaces the chunks by [files](crate::packing), such as `multi-paxos.wasm`. Returns the files' names without that ending.
     ///
-    /// The file is a wasm module with only custom sections, so hosts compress it like any module. The section `chunks` lists
-    /// the names of the other sections, each of which holds a chunk.
+    /// A file is a wasm module with only custom sections, so hosts compress it like any module. The section `contents` is a
+    /// [`PartFile`](crate::packing::PartFile) in JSON, and each other section holds a chunk. `static/part-file.js` reads the file.
     pub(crate) fn pack(self) -> Result<Vec<String>> {
-        for (split_point, chunks) in &self.parts {
+        let read_chunk = |chunk: &String| read(&self.folder.join(format!("chunks/{chunk}.wasm")));
+        let mut chunks = BTreeMap::new();
+        for chunk in BTreeSet::from_iter(self.parts.values().flatten()) {
+            chunks.insert(chunk.as_str(), read_chunk(chunk)?);
+        }
+        let parts = self.parts.iter().map(|(split_point, chunks)| (part_name(split_point), chunks.clone()));
+        let files = packing::files(&parts.collect(), |chunk| chunks[chunk].len());
+        for (name, contents) in &files {
             let mut file = Module::new();
-            file.section(&CustomSection { name: "chunks".into(), data: serde_json::to_vec(chunks)?.into() });
-            for chunk in chunks {
-                let data = read(&self.folder.join(format!("chunks/{chunk}.wasm")))?;
-                file.section(&CustomSection { name: chunk.into(), data: data.into() });
+            let listed =
+                serde_json::json!({ "chunks": contents.chunks, "needs": contents.needs }).to_string();
+            file.section(&CustomSection { name: "contents".into(), data: listed.as_bytes().into() });
+            for chunk in &contents.chunks {
+                file.section(&CustomSection { name: chunk.into(), data: (&chunks[chunk.as_str()]).into() });
             }
-            fs::write(self.folder.join(part_name(split_point) + ".wasm"), file.finish())?;
+            fs::write(self.folder.join(format!("{name}.wasm")), file.finish())?;
         }
         fs::remove_dir_all(self.folder.join("chunks"))?;
-        Ok(self.parts.keys().map(|split_point| part_name(split_point)).collect())
+        Ok(files.into_keys().collect())
     }
 
     /// Runs wasm-bindgen on the base, and bundles its script with the code that loads parts.
@@ -86,7 +95,9 @@ impl SplitPage {
             )?;
         }
         fs::write(output.join(LINK_SCRIPT), script)?;
-        fs::copy(root().join("static/parts.js"), output.join("parts.js"))?;
+        for name in ["parts.js", "part-file.js"] {
+            fs::copy(root().join("static").join(name), output.join(name))?;
+        }
         crate::bundle::write_bindings(&output.join("base.js"), &self.folder)
     }
 }

@@ -1,5 +1,6 @@
 //! Runs wasm-opt on the modules of a release. Trunk could, but its build would then fail wherever wasm-opt cannot be had.
 
+use std::fs;
 use std::path::Path;
 
 use anyhow::{Result, ensure};
@@ -7,11 +8,12 @@ use anyhow::{Result, ensure};
 use crate::command::program;
 use crate::folder::for_each_module;
 use crate::tools::{Tool, Toolbox, is_ci};
+use crate::unused_types;
 
 /// The options for `wasm-opt`. `--debuginfo` preserves the function names, which [`crate::function_order`] sorts by.
 /// `-O2` and `-Os` take several times as long as `-O1`. `-O2` gives no faster code, and the output of `-Os` compresses worse.
 const OPTIONS: [&str; 4] = ["-O1", "--debuginfo", "--shrink-level=1", "--duplicate-function-elimination"];
-/// Smaller modules are left as they are. The page has hundreds of tiny chunks, and npm's `wasm-opt` is slow to start.
+/// Smaller modules only lose their unused types. The page has a thousand tiny chunks, and npm's `wasm-opt` is slow to start.
 const MODULE_BYTES_MIN: u64 = 8_000;
 
 /// Runs `wasm-opt` on the wasm modules under `site`, in parallel. Outside CI, only prints a warning if `wasm-opt` is unavailable.
@@ -30,6 +32,8 @@ pub(crate) fn optimise_modules(site: &Path) -> Result<()> {
             let output = program(&wasm_opt).arg(module).args(OPTIONS).arg("--output").arg(module).output()?;
             let errors = String::from_utf8_lossy(&output.stderr);
             ensure!(output.status.success(), "wasm-opt failed on {}: {errors}", module.display());
+        } else {
+            fs::write(module, unused_types::remove(&fs::read(module)?)?)?;
         }
         Ok(())
     })

@@ -11,6 +11,7 @@ use playground_engine::entry::{Entry, OpenError, SystemName, Systems};
 use playground_engine::internal::{PROGRAM_PREFIX, ProgramSource, SOURCE_BYTES_MAX};
 use playground_engine::recipe::{REVISION, Recipe};
 use playground_engine::script::{RunText, ScriptError};
+use std::collections::BTreeSet;
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
 /// The slug and the title of each built-in program, in the order of the catalogue.
@@ -56,6 +57,11 @@ impl Catalogue {
         Self { revision, ..self }
     }
 
+    /// Returns the names of all protocols in Rust, whether or not they have been downloaded.
+    pub fn protocol_names(self) -> Vec<SystemName> {
+        self.listed.map_or_else(|| self.protocols.names(), Vec::from)
+    }
+
     /// Returns the Rust protocols, followed by those built-in JavaScript programs that can currently be loaded.
     pub fn all(self) -> impl Iterator<Item = &'static Entry> {
         let programs = PROGRAM_NAMES.iter().filter_map(move |(slug, _)| self.find(slug).ok());
@@ -72,15 +78,18 @@ impl Catalogue {
         }
         let source = self.programs.and_then(|programs| programs.source(slug));
         if source.is_none() && !is_built_in_program(slug) {
-            return Err(if slug.starts_with(PROGRAM_PREFIX) {
-                OpenError::MissingSource
-            } else {
-                self.unknown(slug)
-            });
+            if slug.starts_with(PROGRAM_PREFIX) {
+                return Err(OpenError::MissingSource);
+            }
+            let listed = self.listed.into_iter().flatten().find(|(own, _)| *own == slug);
+            if let Some((programs, (slug, _))) = self.programs.zip(listed) {
+                programs.contents().missing.protocols.insert(slug);
+            }
+            return Err(self.unknown(slug));
         }
         let ready = self.programs.filter(|programs| programs.has_interpreter()).zip(source);
         let Some((programs, source)) = ready else {
-            self.programs.inspect(|programs| programs.contents().needs_download = true);
+            self.programs.inspect(|programs| programs.contents().missing.has_programs = true);
             return Err(OpenError::MissingInterpreter { slug: slug.into() });
         };
         let why = |error| OpenError::Unexplorable { why: format!("its program cannot be loaded: {error}") };
@@ -137,7 +146,7 @@ impl Catalogue {
     pub fn require_interpreter(self) -> Result<(), HostFault> {
         let programs = self.programs.ok_or(HostFault::NoInterpreter)?;
         if !programs.has_interpreter() {
-            programs.contents().needs_download = true;
+            programs.contents().missing.has_programs = true;
             return Err(HostFault::NoInterpreter);
         }
         Ok(())
@@ -146,7 +155,7 @@ impl Catalogue {
 
 impl Systems for Catalogue {
     fn names(&self) -> Vec<SystemName> {
-        [&self.listed.map_or_else(|| self.protocols.names(), Vec::from), PROGRAM_NAMES].concat()
+        [&self.protocol_names(), PROGRAM_NAMES].concat()
     }
 
     fn find(&self, slug: &str) -> Result<&'static Entry, OpenError> {
@@ -173,14 +182,23 @@ type Loader = dyn Fn(&'static ProgramSource) -> Result<&'static Program, Program
 struct Contents {
     sources: Vec<&'static ProgramSource>,
     loaded: Vec<&'static Program>,
-    /// Whether a lookup has failed because the interpreter or a built-in program's source has not been downloaded yet.
-    needs_download: bool,
+    missing: Missing,
+}
+
+/// What lookups have not found because it has not been downloaded.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub struct Missing {
+    /// Whether the interpreter or a built-in program's source is among it.
+    pub has_programs: bool,
+    /// The slugs of protocols in Rust.
+    pub protocols: BTreeSet<&'static str>,
 }
 
 impl Programs {
     /// Creates an empty set of programs, without an interpreter.
     pub const fn new() -> Self {
-        let contents = Contents { sources: vec![], loaded: vec![], needs_download: false };
+        let missing = Missing { has_programs: false, protocols: BTreeSet::new() };
+        let contents = Contents { sources: vec![], loaded: vec![], missing };
         Self { loader: OnceLock::new(), contents: Mutex::new(contents) }
     }
 
@@ -223,12 +241,13 @@ impl Programs {
         self.contents().sources.clone()
     }
 
-    /// Runs `work` and returns its result, or `None` if it needed the interpreter or a built-in source that is not downloaded yet.
-    /// That result is discarded because it would wrongly blame the user's input. The caller should download the missing files and retry.
-    pub fn if_downloaded<T>(&self, work: impl FnOnce() -> T) -> Option<T> {
-        self.contents().needs_download = false;
+    /// Runs `work`, and returns its result with what it has found missing.
+    ///
+    /// If anything is missing, the result would wrongly blame the user's input. The caller should download the files and start again.
+    pub fn noting_missing<T>(&self, work: impl FnOnce() -> T) -> (T, Missing) {
+        self.contents().missing = Missing::default();
         let result = work();
-        (!self.contents().needs_download).then_some(result)
+        (result, std::mem::take(&mut self.contents().missing))
     }
 
     /// Sets the loader. Each program's own `Entry` starts as a copy of `template`.

@@ -52,7 +52,6 @@ const STATE: &[(&str, &str, &str)] = &[
         "A load replaces its instance, and a call that fails is repeated in a new one.",
     ),
     ("web/npm/src/protocols.rs", "PROGRAMS", PROGRAMS),
-    ("web/site/src/bin/worker.rs", "ON_PANIC", "It only reports a panic."),
     (
         "web/src/components/course/marking/state.rs",
         "KEPT",
@@ -78,6 +77,9 @@ const STATE: &[(&str, &str, &str)] = &[
     ("web/src/state/run/controller/on_demand.rs", "LESSON_CODE", PARTS),
     ("web/src/state/run/controller/on_demand.rs", "SLIDE_CODE", PARTS),
     ("web/src/ui/text.rs", "DECODER", PARTS),
+    ("web/src/worker/jobs/mod.rs", "STARTS", PARTS),
+    ("web/src/worker/start.rs", "ON_PANIC", "It only reports a panic."),
+    ("web/src/worker/start.rs", "START_SERVER", PARTS),
 ];
 const PARTS: &str =
     "It records which code of this build has loaded, and whatever needs that code waits for it.";

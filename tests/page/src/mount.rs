@@ -195,7 +195,7 @@ async fn render() {
     flush();
 }
 
-/// Stands in for `static/loader.js`. The test page has no worker files, so both ways to start a worker fail.
+/// Stands in for `static/loader.js`. The test page has no module to start again, so both ways to start a worker fail.
 fn install_failing_loader() {
     let source = "globalThis.playgroundLoader = {
         download: address => fetch(address),

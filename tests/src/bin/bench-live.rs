@@ -9,6 +9,7 @@ use anyhow::{Context, Result};
 use playground_tests::{Page, Server, Visit};
 use serde_json::{Value, json};
 
+/// The systems that are also stepped, and played with a slow processor. The others play one request.
 const SYSTEMS: [&str; 4] = ["raft", "pbft", "quorum", "paxos"];
 /// The slowdown of the processor in Lighthouse's profile for phones.
 const PHONE_SLOWDOWN: u32 = 4;
@@ -37,13 +38,27 @@ fn main() -> Result<()> {
     for slug in SYSTEMS {
         println!("{}", measure(&server, slug)?);
     }
+    let page = Page::open(&Visit::wide(), &server.url("?load=click"))?;
+    let names = page.attribute("meta[name=first-screens]", "content")?.unwrap_or_default();
+    page.close();
+    for slug in names.split(',').filter(|name| !name.starts_with("front-") && !SYSTEMS.contains(name)) {
+        let page = open(&server, slug)?;
+        let playing = page.eval_with(MEASURE, &[json!(REQUEST_BUTTON), json!(3_000), json!(1)])?;
+        page.close();
+        println!("{}", json!({ "bench": format!("live {slug}"), "playing": playing }));
+    }
     Ok(())
+}
+
+fn open(server: &Server, slug: &str) -> Result<Page> {
+    let page = Page::open(&Visit::wide().plain(), &server.url(&format!("#{slug}/live")))?;
+    page.wait_for(REQUEST_BUTTON)?;
+    Ok(page)
 }
 
 /// Plays three requests, steps through a fourth, and plays three more with a slow processor.
 fn measure(server: &Server, slug: &str) -> Result<Value> {
-    let page = Page::open(&Visit::wide(), &server.url(&format!("#{slug}/live")))?;
-    page.wait_for(REQUEST_BUTTON)?;
+    let page = open(server, slug)?;
     let play = || page.eval_with(MEASURE, &[json!(REQUEST_BUTTON), json!(4_000), json!(3)]);
     let playing = play()?;
     page.click(REQUEST_BUTTON)?;

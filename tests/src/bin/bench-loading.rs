@@ -44,7 +44,7 @@ const LOADS: usize = 3;
 /// Sets `pictureMs` and `usableMs` to the times of the first frames that have any picture, and the live picture.
 const RECORD_TIMES: &str = "new MutationObserver((_, observer) => {
     const isUsable = document.querySelector('.stage-svg .node, .stage-box .drawing > *');
-    if (isUsable || document.querySelector('.first-picture')) requestAnimationFrame(() => { self.pictureMs ??= performance.now(); });
+    if (isUsable || document.querySelector('.first-picture, .front-picture')) requestAnimationFrame(() => { self.pictureMs ??= performance.now(); });
     if (!isUsable) return;
     observer.disconnect();
     requestAnimationFrame(() => { self.usableMs = performance.now(); });

@@ -15,7 +15,7 @@ fn opened(page: &Page) -> Result<()> {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_returning_visitor_finds_a_system_by_a_word_and_gets_its_tour() {
-    Visit::wide().still().run("catalogue", "?", |page| {
+    Visit::wide().still().run("catalogue", "#raft", |page| {
         ready(page)?;
         assert_eq!(page.text("h1")?, "Raft · A cut-off leader loses an entry");
         assert_eq!(step(page)?, 8, "after the election, at the first write");

@@ -4,6 +4,7 @@ use crate::hosts::copy_folder;
 use anyhow::{Context, Result};
 use playground_tests::{Page, Server, Visit, target_folder};
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -183,7 +184,12 @@ fn ten_figures_download_the_engine_once_and_rest_off_screen() {
         }
         let mut modules = page.server().requests();
         modules.retain(|target| target.contains(".wasm"));
-        assert_eq!(modules.len(), 3, "the base, Raft and the worker: {modules:?}");
+        assert!(modules.iter().any(|target| target.ends_with("text-jobs.wasm")), "{modules:?}");
+        assert_eq!(
+            modules.len(),
+            BTreeSet::from_iter(&modules).len(),
+            "each is downloaded once: {modules:?}"
+        );
 
         // The page requests no animation frames while it is paused.
         let playing = "events.findLast(event => event.id === 'f0' && event.type === 'state').playing";

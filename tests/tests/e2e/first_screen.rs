@@ -39,8 +39,6 @@ fn the_live_page_has_its_texts_where_the_first_screen_had_them() {
     let phone = Visit::phone().new().still().sized(390, 664);
     desktop.run("first-screen", IDLE_PAGE, |page| {
         for (visit, address, words) in [
-            (desktop, "", "five servers elect"),
-            (phone, "", "five servers elect"),
             (desktop, "#pbft", "PBFT · The normal case"),
             (phone, "#pbft", "c1 asks the primary"),
             (desktop.sized(700, 560), "?embed=1#raft", "Five servers elect"),

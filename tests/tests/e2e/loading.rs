@@ -11,6 +11,7 @@ use crate::steps::{at_step, from_header, open_check, ready, says, step, titled, 
 use anyhow::Result;
 use playground_tests::{Page, Server, Visit, site_folder};
 use serde_json::json;
+use std::collections::BTreeSet;
 use std::fs;
 
 /// Has the worker search so many thousand states, without random runs.
@@ -50,7 +51,7 @@ fn in_a_frame_without_an_origin_the_worker_runs_in_the_pages_thread() {
         page.wait_until("return document.hasFocus()")?;
         open_check(page)?;
         search(page, 1)?;
-        assert!(has_requested(page, "worker_bg.wasm")?);
+        assert!(has_requested(page, "base.js?attempt=")?, "the page has started a second instance");
         Ok(())
     });
 }
@@ -72,6 +73,7 @@ fn a_page_that_is_open_during_an_update_uses_no_part_and_no_worker_of_the_new_bu
         ready(page)?;
         copy_folder(&site_folder()?, &site)?;
         fs::remove_dir_all(site.join(old_folders[1]))?;
+        fs::remove_file(site.join(old_folders[0]).join("search-jobs.wasm"))?;
         open_check(page)?;
         says(page, ".explore", "reload the page")?;
         fs::remove_dir_all(site.join(old_folders[0]))?;
@@ -97,38 +99,17 @@ fn a_page_that_is_open_during_an_update_uses_no_part_and_no_worker_of_the_new_bu
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_worker_that_could_not_be_loaded_is_fetched_again_on_request() -> Result<()> {
-    let site = copy_of_site("site-with-missing-worker")?;
-    for missing in ["worker.js", "worker_bg.wasm"] {
-        let file = site.join(find_entry(&site, "worker-", "")?).join(missing);
-        let content = fs::read(&file)?;
-        fs::remove_file(&file)?;
-        Visit::wide().still().run_of(&site, "/", "missing-worker", "#raft", |page| {
-            ready(page)?;
-            open_check(page)?;
-            says(page, ".explore", "could not be loaded")?;
-            fs::write(&file, &content)?;
-            assert_eq!(page.text(".explore .start")?, "Try again");
-            search(page, 1)?;
-            page.expect_errors(&["404", "worker"])
-        });
-    }
-    Ok(())
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
 fn in_a_sub_folder_the_page_loads_only_its_own_files_and_only_when_it_needs_them() {
     Visit::wide().still().run_under("/courses/7/files/", "requests", "#raft", |page| {
         ready(page)?;
-        switch_systems_with_one_request_each(page)?;
+        switch_systems_and_load_only_those(page)?;
         open_the_help_without_a_network(page)?;
         load_the_worker_on_first_use_into_its_own_thread(page)?;
         check_that_the_content_policy_forbids_other_sources(page)
     });
 }
 
-fn switch_systems_with_one_request_each(page: &Page) -> Result<()> {
+fn switch_systems_and_load_only_those(page: &Page) -> Result<()> {
     for (slug, title) in [("pbft", "PBFT"), ("gossip", "ossip"), ("lock", "ock"), ("raft", "Raft")] {
         page.eval(&format!("location.hash = '{slug}'"))?;
         titled(page, title)?;
@@ -137,6 +118,8 @@ fn switch_systems_with_one_request_each(page: &Page) -> Result<()> {
     let requests = page.server().requests();
     let mut modules =
         Vec::from_iter(requests.iter().filter_map(|path| path.strip_suffix(".wasm")?.rsplit('/').next()));
+    // A chunk is code that several parts share.
+    modules.retain(|name| !name.starts_with("chunk_"));
     modules.sort_unstable();
     assert_eq!(modules, ["base_bg", "gossip", "lock", "pbft", "raft"]);
     Ok(())
@@ -155,7 +138,9 @@ fn load_the_worker_on_first_use_into_its_own_thread(page: &mut Page) -> Result<(
     assert!(!has_requested(page, "/worker-")?);
     open_check(page)?;
     search(page, 1)?;
-    assert!(!has_requested(page, "worker_bg.wasm")?, "the page's thread does the worker's job");
+    assert!(!has_requested(page, "?attempt=")?, "the page's thread does the worker's job");
+    let modules = Vec::from_iter(page.server().requests().into_iter().filter(|path| path.ends_with(".wasm")));
+    assert_eq!(modules.len(), BTreeSet::from_iter(&modules).len(), "each is downloaded once: {modules:?}");
     Ok(())
 }
 

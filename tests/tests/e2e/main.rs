@@ -20,6 +20,7 @@ mod find;
 mod findings;
 mod first_screen;
 mod frameworks;
+mod front;
 mod homework_link;
 mod hosts;
 mod journeys;

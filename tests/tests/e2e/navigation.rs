@@ -175,7 +175,7 @@ fn a_built_in_lesson_opens_without_the_worker_unless_it_has_been_edited() -> Res
     fs::write(&file, fs::read_to_string(&file)?.replacen("\n\n", "\n\nEdited here.\n\n", 1))?;
     Visit::wide().still().run_of(&site, "/", "prechecked", "#raft", |page| {
         let has_loaded_worker =
-            |page: &Page| page.server().requests().iter().any(|path| path.contains("worker_bg"));
+            |page: &Page| page.server().requests().iter().any(|path| path.contains("start-worker"));
         for lesson in ["byzantine", "chain", "challenge-raft"] {
             page.goto(&page.server().url(&format!("?lesson=course/{lesson}.md")))?;
             page.wait_for("[data-lesson] .node")?;

@@ -165,7 +165,7 @@ fn open_an_anomaly(page: &Page) -> Result<()> {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_phone_on_its_side_keeps_the_stage_and_the_main_button_in_sight() {
-    TALL.new().sized(844, 342).run("phone-side", "", |page| {
+    TALL.new().sized(844, 342).run("phone-side", "#raft/first-minute", |page| {
         page.wait_until("return document.querySelector('.tour p')?.textContent.length > 9")?;
         [".stage-box", ".tour p", ".tour .button"].iter().try_for_each(|part| in_sight(page, part))?;
         ensure!(place(page, ".tour")?[1] > place(page, ".stage-box")?[1], "it is told under the stage");

@@ -7,9 +7,9 @@ use crate::steps::{
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
-/// Makes every download of the worker's module fail, until `window.fetch` is restored from `window.real`.
+/// Makes every download of the worker's server fail, until `window.fetch` is restored from `window.real`.
 const NO_NETWORK: &str = "window.real = window.fetch; \
-    window.fetch = (what, ...rest) => String(what).includes('worker_bg') \
+    window.fetch = (what, ...rest) => String(what).includes('server.wasm') \
         ? Promise.reject(new TypeError('offline')) : window.real(what, ...rest)";
 
 #[test]

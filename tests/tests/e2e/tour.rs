@@ -1,7 +1,6 @@
-//! The tour of a first visit.
+//! The tour of Raft.
 
-use crate::figures::key_steps;
-use crate::steps::{axe, click_text, focus, from_header, place, press_until, says, until_gone};
+use crate::steps::{axe, click_text, focus, from_header, place, press_until, until_gone};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
@@ -26,7 +25,7 @@ pub(crate) fn hears(page: &Page, words: &str) -> Result<()> {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn the_first_minute_is_told_and_led() {
-    Visit::wide().new().manual_clock().run("tour", "", |page| {
+    Visit::wide().new().manual_clock().run("tour", "#raft/first-minute", |page| {
         hears(page, FIRST_WORDS)?;
         assert_eq!(page.text("h1")?, "Raft");
         wait_at_the_first_screen(page)?;
@@ -87,12 +86,8 @@ fn cut_and_heal_the_network(page: &Page) -> Result<()> {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_tour_is_skipped_through_reloaded_and_started_over() {
-    Visit::wide().new().manual_clock().run("tour-next", "", |page| {
+    Visit::wide().new().manual_clock().run("tour-next", "#raft/first-minute", |page| {
         hears(page, FIRST_WORDS)?;
-        assert_eq!(
-            page.text(".brand")?,
-            format!("Quorum Playground\n{} systems and a course", key_steps().len())
-        );
         skip_to_the_first_turn(page)?;
         crash_the_leader_and_reload(page)?;
         start_over_and_undo(page)
@@ -128,8 +123,7 @@ fn crash_the_leader_and_reload(page: &mut Page) -> Result<()> {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn on_a_phone_the_stage_stays_still_and_a_tour_that_was_left_does_not_return() {
-    Visit::phone().new().sized(390, 664).manual_clock().run("tour-phone", "", |page| {
-        says(page, ".top-right > .quiet:not(.present-button)", "Course")?;
+    Visit::phone().new().sized(390, 664).manual_clock().run("tour-phone", "#raft/first-minute", |page| {
         follow_the_tour_on_a_still_stage(page)?;
         from_header(page, "Start over")?;
         hears(page, FIRST_WORDS)?;

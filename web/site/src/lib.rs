@@ -4,6 +4,7 @@
 
 use playground_web::components::page::parts;
 use playground_web::protocols::{self, Listing};
+use playground_web::worker::{jobs, server};
 
 /// Expands to `$call!(package, module, Type);` for each protocol in Rust, in the order of the catalogue.
 #[macro_export]
@@ -26,6 +27,16 @@ macro_rules! for_each_tool {
         );
     };
     ($call:ident: $($part:ident)*) => { $($call!($part);)* };
+}
+
+/// Expands to `$call!(name);` for each part that has jobs of the worker. Each is a function in [`jobs`].
+#[macro_export]
+macro_rules! for_each_job_part {
+    ($call:ident) => {
+        $crate::for_each_tool!($call:
+            export_jobs grading_jobs history_jobs lesson_jobs measure_jobs program_jobs recording_jobs search_jobs text_jobs
+        );
+    };
 }
 
 /// Expands to the slug and the title of a protocol, without linking the protocol.
@@ -77,10 +88,18 @@ pub fn install_for_page() {
     for_each_tool!(install);
 }
 
-/// Registers the protocols together with their model checkers.
+/// Registers all parts of a worker that is not split.
 pub fn install_for_worker() {
+    macro_rules! install {
+        ($part:ident) => {
+            jobs::$part()
+        };
+    }
     list_systems();
     register_protocols!(entries);
+    protocols::register_programs_with_checker();
+    server::register();
+    for_each_job_part!(install);
 }
 
 /// Returns whether this build includes the system `slug`. `PLAYGROUND_PROTOCOLS` selects some, with commas between their slugs.

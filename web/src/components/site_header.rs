@@ -11,12 +11,6 @@ use yew::prelude::*;
 pub(super) struct SiteHeaderProps {
     /// The page title, shown in the middle of the header.
     pub children: Html,
-    /// Text under the product's name, for a new visitor.
-    #[prop_or_default]
-    pub tagline: Option<String>,
-    /// Whether this is the home page, whose short title leaves room for *Course* on a phone.
-    #[prop_or_default]
-    pub is_home: bool,
     /// Menu items that are specific to the current page.
     #[prop_or_default]
     pub tools: Option<Html>,
@@ -53,7 +47,7 @@ pub(super) fn SiteHeader(props: &SiteHeaderProps) -> Html {
         <header class="top">
             if !props.is_frame {
                 <div class="top-left">
-                    <p class="brand"><b>{ "Quorum Playground" }</b>{ for props.tagline.clone() }</p>
+                    <p class="brand"><b>{ "Quorum Playground" }</b></p>
                     if !is_compact {
                         { links(if is_brief { &[Course] } else { &[Systems, Course] }, "quiet") }
                     }
@@ -63,9 +57,6 @@ pub(super) fn SiteHeader(props: &SiteHeaderProps) -> Html {
             <div class="top-right">
                 if let Some(onclick) = props.on_present.clone() {
                     <button type="button" class="quiet present-button" title="Show as slides, for a lecture" {onclick}>{ "Present" }</button>
-                }
-                if is_compact && props.is_home {
-                    { links(&[Course], "quiet") }
                 }
                 for (label, onclick) in shown_buttons {
                     <button type="button" class="quiet" title={*label} {onclick}>{ *label }</button>
@@ -85,7 +76,7 @@ pub(super) fn SiteHeader(props: &SiteHeaderProps) -> Html {
                             <hr />
                         }
                         <div class="menu-columns">
-                            if !props.is_home && location::site_of_saved_file().is_none() {
+                            if location::site_of_saved_file().is_none() {
                                 <a class="item" href={location::base_url()}>{ "Home" }</a>
                             }
                             if is_compact {

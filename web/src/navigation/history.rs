@@ -315,8 +315,12 @@ impl BrowserHistory {
 }
 
 /// Returns the fragment for the address bar. Unlike a shared link, it keeps a tour, and keeps a live cluster playing.
+/// The front page has no fragment.
 fn address_fragment(player: &Player) -> String {
     let (run, session) = (player.run(), player.run().session.borrow());
+    if run.is_front() {
+        return String::new();
+    }
     if run.has_tour && session.present() == 0 && run.tour_screen.is_none_or(|screen| screen == 1) {
         return format!("{}/{}", run.entry.meta.slug, TOUR_NAME);
     }

@@ -102,7 +102,8 @@ pub(super) fn write_entry(id: u32, fragment: &str, is_new: bool) {
     let Ok(history) = dom::window().history() else { return };
     // `URLSearchParams` would encode the other parameters differently from how their author wrote them.
     let query = join_query(query().split('&').filter(|pair| !pair.starts_with("step=")));
-    let url = format!("{}{query}#{fragment}", dom::window().location().pathname().unwrap_or_default());
+    let mark = if fragment.is_empty() { "" } else { "#" };
+    let url = format!("{}{query}{mark}{fragment}", dom::window().location().pathname().unwrap_or_default());
     let state = entry::state_with_id(id);
     let is_pushed = is_new && history.push_state_with_url(&state, "", Some(&url)).is_ok();
     if !is_pushed {

@@ -6,6 +6,7 @@ mod downloads;
 pub mod embed;
 pub mod entry;
 pub mod fragment;
+pub mod front;
 mod history;
 pub mod homework;
 mod index;

@@ -2,7 +2,7 @@
 
 use super::fragment::{self, FRAGMENT_BYTES_MAX};
 use super::query::{Query, QueryError, describe_malformed};
-use super::{index, lesson, location, saved_branches, saved_position};
+use super::{front, index, location, saved_branches, saved_position};
 use crate::playback::{Run, tour};
 use crate::protocols::{self, Listing};
 use crate::ui::dom;
@@ -47,10 +47,7 @@ impl Opening {
         let is_substitute = opened.is_err();
         // The step belongs to the link, not to its substitute.
         let step = query.step.or_else(|| own_step(&fragment)).filter(|_| !is_substitute);
-        let is_bare_address =
-            location::query().is_empty() && fragment.is_empty() && lesson::in_document().is_none();
         let run = match opened {
-            Ok(None) if is_bare_address && tour::is_first_visit() => tour::open(protocols::first()).ok(),
             Ok(run) => run,
             Err(AddressError { text, link }) => {
                 let text = format!("This link can't be opened: {text}. Here is the first scenario instead.");
@@ -111,9 +108,10 @@ pub fn protocol_of(address: &Address) -> Result<&'static Entry, String> {
     })
 }
 
-/// Opens the run of an empty address.
+/// Opens the run of an address that names none: the front page's cluster, or else the first scenario.
 pub fn default_run(step: Option<u64>) -> Run {
-    open_named(protocols::first(), None, step).expect("every protocol's first scenario opens")
+    let first = || open_named(protocols::first(), None, step).expect("every protocol's first scenario opens");
+    front::open().unwrap_or_else(first)
 }
 
 /// Returns the step of a fragment. Without a run, as in `@3`, it is a step of the default run.

@@ -18,8 +18,6 @@ use playground_engine::tour::{TourProgress, TourStep};
 use playground_engine::view::{CutLink, Frame, Lens};
 use std::rc::Rc;
 
-/// The storage key that is set once a user has finished or left a tour.
-const VISITED_KEY: &str = "met";
 /// If the next tour step has not come after this many seconds of watching, the run has gone another way.
 const OFF_TRACK_S: u64 = 30;
 
@@ -267,24 +265,13 @@ pub fn open(entry: &'static Entry) -> Result<Run, OpenError> {
     Ok(run)
 }
 
-/// Returns whether the user has never finished or left a tour in this browser.
-pub fn is_first_visit() -> bool {
-    Storage::Local.get(VISITED_KEY).is_none()
-}
-
 /// Returns whether the user has finished a protocol's tour in this browser.
 pub fn was_finished(slug: &str) -> bool {
     Storage::Local.get(&finished_key(slug)).is_some()
 }
 
-/// Stores that the user needs no tour at the next visit.
-pub fn record_visit() {
-    Storage::Local.set_setting(VISITED_KEY, "yes");
-}
-
 /// Stores that the user has finished a protocol's tour.
 pub(super) fn record_finished(slug: &str) {
-    record_visit();
     Storage::Local.set_setting(&finished_key(slug), "yes");
 }
 

@@ -20,34 +20,40 @@ use wasm_bindgen::{JsCast, JsValue};
 
 /// The registry of JavaScript programs. The registry has no interpreter until a program is needed.
 pub static PROGRAMS: Programs = Programs::new();
-/// Set by the part [`parts::PROGRAMS`].
+/// Set by the part [`parts::PROGRAMS`] in the page, and by that part's checker in a worker.
 static PROGRAM_CODE: OnceLock<ProgramCode> = OnceLock::new();
 
-/// The page's entry points into the code that runs programs.
+/// The entry points into the code that runs programs.
 struct ProgramCode {
     set_interpreter: fn(&Programs, Interpreter),
     goal_state: fn(&Session, &PropertyView) -> Option<GoalState>,
 }
 
 thread_local! {
-    /// The Rust protocols that have loaded. Their entries support model checking only in the worker.
+    /// The Rust protocols that have loaded. An entry has a model checker only in a worker that has searched.
     static LOADED: Cell<&'static [Entry]> = const { Cell::new(&[]) };
 }
 
-/// Registers a Rust protocol, unless it is registered already.
+/// Registers a Rust protocol, in the place of any earlier entry with its slug.
 pub fn register(entry: &Entry) {
-    if LOADED.get().iter().all(|own| own.meta.slug != entry.meta.slug) {
-        // Open runs still refer to the earlier list.
-        LOADED.set([LOADED.get(), &[*entry]].concat().leak());
-    }
+    let others = LOADED.get().iter().filter(|own| own.meta.slug != entry.meta.slug);
+    // Open runs still refer to the earlier list.
+    LOADED.set(Vec::from_iter(others.chain([entry]).copied()).leak());
 }
 
 /// Registers the code that plays JavaScript programs in the page.
 pub fn register_programs() {
-    _ = PROGRAM_CODE.set(ProgramCode {
-        set_interpreter: Programs::set_interpreter_without_checker,
-        goal_state: playground_program::listing::goal_state,
-    });
+    register_program_code(Programs::set_interpreter_without_checker);
+}
+
+/// Registers the code that plays and model-checks JavaScript programs in a worker.
+pub fn register_programs_with_checker() {
+    register_program_code(Programs::set_interpreter);
+}
+
+fn register_program_code(set_interpreter: fn(&Programs, Interpreter)) {
+    _ = PROGRAM_CODE
+        .set(ProgramCode { set_interpreter, goal_state: playground_program::listing::goal_state });
 }
 
 /// Returns the state of a program's liveness; `None` for any other property.
@@ -94,16 +100,20 @@ pub fn is_user_program(slug: &str) -> bool {
 
 /// Loads the interpreter and the built-in programs, so that [`find`] can return programs. A failure is reported later, when one is opened.
 pub async fn enable_programs() {
-    let (interpreter, _) = join(load_interpreter(), parts::load(parts::PROGRAMS)).await;
-    if let Some((interpreter, code)) = interpreter.zip(PROGRAM_CODE.get()) {
+    if start_interpreter(parts::PROGRAMS).await {
         playground_interpreter::add_sources(&PROGRAMS, &from_loader("systems").unwrap_or_default());
-        (code.set_interpreter)(&PROGRAMS, interpreter);
     }
 }
 
-/// Downloads and starts the interpreter, unless it runs already.
-pub async fn load_interpreter() -> Option<Interpreter> {
-    playground_interpreter::connect(from_loader("loadInterpreter")?.unchecked_ref()).await.ok()
+/// Starts the interpreter unless it runs already, and loads the part `adapter` that calls it. Returns whether both have loaded.
+pub async fn start_interpreter(adapter: &str) -> bool {
+    let connect =
+        async { playground_interpreter::connect(from_loader("loadInterpreter")?.unchecked_ref()).await.ok() };
+    let (interpreter, _) = join(connect, parts::load(adapter)).await;
+    if let Some((interpreter, code)) = interpreter.zip(PROGRAM_CODE.get()) {
+        (code.set_interpreter)(&PROGRAMS, interpreter);
+    }
+    PROGRAMS.has_interpreter()
 }
 
 fn from_loader(name: &str) -> Option<JsValue> {

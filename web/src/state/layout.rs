@@ -40,8 +40,6 @@ pub struct Layout {
     pub course: Option<Index>,
     /// Whether the last view of the course was *Break it*, so that a challenge leads to the next challenge.
     pub follows_challenges: bool,
-    /// Whether the page was opened at the site's bare address.
-    pub is_home: bool,
     /// Whether the screen is too narrow for two columns.
     pub is_narrow: bool,
     is_embedded: bool,
@@ -217,10 +215,6 @@ impl Layout {
             is_spacetime_open: query.shows(PanelName::Spacetime, was_open("lanes")),
             shows_all_controls: query.controls == Some(Controls::Full) || was_open("controls"),
             follows_challenges: Storage::Local.get(BREAK_IT_KEY).is_some(),
-            is_home: location::fragment().is_empty()
-                && !query.embed
-                && query.lesson.is_none()
-                && location::site_of_saved_file().is_none(),
             is_narrow: dom::matches_media(NARROW),
             is_embedded: query.embed,
             ..Self::default()

@@ -24,6 +24,7 @@ use yew::prelude::*;
 /// How long a hint stays if the user does nothing.
 const HINT_MS: u32 = 8_000;
 
+const FRONT_TITLE: &str = "A simulator of distributed systems";
 const DRAFT_NOT_STORED: &str = "The browser cannot store what you have entered: a reload will lose it.";
 
 /// What is read from the address bar once, before the page writes to it.
@@ -69,6 +70,7 @@ pub fn StateProvider(props: &ChildrenProps) -> Html {
     let lesson = run.shown_lesson().map(|state| &state.lesson).or(run.shown_lab().map(|state| &state.lesson));
     let title = match layout.dialog {
         Some(DialogKind::Recording) => "Recording".into(),
+        _ if run.is_front() => FRONT_TITLE.into(),
         _ => lesson.map_or_else(|| run.title(), |lesson| lesson.title.clone()),
     };
     let title = layout.course.map_or(title, |view| view.title().to_owned());

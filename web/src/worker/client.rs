@@ -1,6 +1,6 @@
 //! The page's side of the worker: starts it, sends requests, and reports its replies.
 //!
-//! The worker's module runs in a Web Worker. Where none can start, as in a frame without an origin, it runs in the page's thread.
+//! A second instance of the module runs in a Web Worker. Where none can start, as in a frame without an origin, it runs in the page's thread.
 //! Either way the two sides talk through a message channel. gloo-worker and yew-agent do not fit: they have no such fallback,
 //! and do not report a worker that fails to load.
 
@@ -16,7 +16,9 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{ErrorEvent, Event, MessageChannel, MessageEvent, MessagePort, Worker};
 use yew::Callback;
 
-const NOT_LOADED: &str = "the simulator could not be loaded";
+/// An update of the site removes the files of the previous build, and trying again cannot help then.
+pub(super) const NOT_LOADED: &str =
+    "the simulator could not be loaded. If the site was updated, reload the page";
 
 /// A running worker. Dropping the client cancels all of its work at once.
 pub(super) struct WorkerClient(Rc<RefCell<State>>);
@@ -75,24 +77,16 @@ pub(super) fn message_bytes(event: &Event) -> Vec<u8> {
     data.and_then(|data| data.dyn_into::<Uint8Array>().ok()).map_or_else(Vec::new, |bytes| bytes.to_vec())
 }
 
-// Defined in `static/loader.js`. These functions throw in a document without that script, such as a component test.
+// Defined in `static/loader/workers.js`. These functions throw in a document without that script, such as a component test.
 #[wasm_bindgen]
 extern "C" {
     /// Starts a Web Worker of this build, which waits for a message with a port to serve.
     #[wasm_bindgen(catch, js_namespace = playgroundLoader, js_name = startWorker)]
     fn start_worker() -> Result<Worker, JsValue>;
 
-    /// Loads the worker's wasm module on the page's own thread, where it serves requests on `port`. Fails if it does not load, or later panics.
+    /// Starts a second instance of the module in the page's own thread, where it serves requests on `port`. Fails if it does not load, or later panics.
     #[wasm_bindgen(catch, js_namespace = playgroundLoader, js_name = serveInPage)]
     async fn serve_in_page(port: MessagePort) -> Result<JsValue, JsValue>;
-
-    /// Why `serve_in_page` failed.
-    #[wasm_bindgen(extends = js_sys::Error)]
-    type ServeError;
-
-    /// Returns the HTTP status, if the server answered with an error.
-    #[wasm_bindgen(method, getter)]
-    fn status(this: &ServeError) -> Option<u16>;
 }
 
 struct State {
@@ -170,10 +164,6 @@ fn start_in_thread(state: &Rc<RefCell<State>>) -> Result<(), JsValue> {
     let (mut connection, worker_port) = Connection::open(state);
     let shared = Rc::clone(state);
     connection.listeners.push(EventListener::new(&thread, "error", move |event| on_error(&shared, event)));
-    let shared = Rc::clone(state);
-    // After a stall, the page's thread would only wait for the same files again.
-    let on_stall = move |_: &Event| emit(&shared, Err(NOT_LOADED.into()));
-    connection.listeners.push(EventListener::new(&thread, "stall", on_stall));
     connection.thread.insert(thread).post_message_with_transfer(&worker_port, &Array::of1(&worker_port))?;
     state.borrow_mut().connection = Some(connection);
     Ok(())
@@ -185,16 +175,9 @@ fn start_in_page(state: &Rc<RefCell<State>>) {
     let state = Rc::clone(state);
     spawn_local(async move {
         let Err(error) = serve_in_page(worker_port).await else { return };
-        let error: ServeError = error.unchecked_into();
-        if state.borrow().is_loaded {
-            return emit(&state, Err(error.message().into()));
-        }
-        let reason = match error.status() {
-            // An update removes the worker of the previous build, and trying again cannot help then.
-            Some(404) => "the simulator could not be loaded. If the site was updated, reload the page",
-            _ => NOT_LOADED,
-        };
-        emit(&state, Err(reason.to_owned()));
+        let is_loaded = state.borrow().is_loaded;
+        let panic = is_loaded.then(|| error.unchecked_into::<js_sys::Error>().message().into());
+        emit(&state, Err(panic.unwrap_or_else(|| NOT_LOADED.into())));
     });
 }
 

@@ -56,6 +56,8 @@ pub enum Reply {
     Refused(String),
     /// A job needs the interpreter or the built-in programs, and they could not be loaded.
     LacksPrograms,
+    /// A job needs a part of the module, and that could not be loaded.
+    LacksPart,
     /// The newly started task can run in parallel. Holds the request to send to each additional worker, and the maximum number of workers.
     WantsHelpers(Request, usize),
     /// The job cannot start without the interpreter or a built-in program. The page should send the sources, and then the enclosed request.

@@ -1,7 +1,7 @@
 //! The workers of one job. The first runs it. If its task can be spread, the others help, and the pool passes the parts and their
 //! results between them without decoding any. If a helper fails, the other workers play its parts.
 
-use super::client::WorkerClient;
+use super::client::{NOT_LOADED, WorkerClient};
 use super::messages::{Reply, Request, Update};
 use playground_program::interpreter::HostFault;
 use std::cell::RefCell;
@@ -123,6 +123,7 @@ impl State {
                 self.put_back(unplayed);
             }
             Ok(Reply::LacksPrograms) => return self.on_failure(index, HostFault::NoInterpreter.to_string()),
+            Ok(Reply::LacksPart) => return self.on_failure(index, NOT_LOADED.into()),
             Ok(Reply::Refused(reason)) | Err(reason) => return self.on_failure(index, reason),
         }
         None

@@ -4,14 +4,19 @@ use super::any_task::AnyTask;
 use super::client::{message_bytes, post_bytes};
 use super::jobs::{self, Cache, Started};
 use super::messages::{Reply, Request, Update, pack, unpack};
+use super::start::START_SERVER;
+use crate::parts;
 use crate::protocols::{self, PROGRAMS};
+use futures::future::join_all;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use js_sys::Date;
+use playground_program::catalogue::Missing;
 use playground_service::Status;
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::rc::{Rc, Weak};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::MessagePort;
 
 /// The shortest time between two updates of a running task.
@@ -21,19 +26,32 @@ const PART_PROGRESS_MS_MIN: f64 = 500.0;
 /// A task works at least this many times as long as its last update took, so that large partial reports do not slow it.
 const WORK_PER_UPDATE: f64 = 20.0;
 
+/// Lets [`serve`](super::start::serve) work. This is the function of the part.
+pub fn register() {
+    START_SERVER.with(|start| _ = start.set(Server::start));
+}
+
 /// Serves one client.
-pub struct Server {
+struct Server {
     /// This server, for its timer.
     this: Weak<RefCell<Self>>,
     port: MessagePort,
+    /// The requests that have not been handled, oldest first. They wait here while a part loads.
+    inbox: VecDeque<Request>,
+    /// Whether [`read_inbox`] is running.
+    is_reading: bool,
     /// How long a task works before the thread handles other events, in milliseconds.
     slice_ms: f64,
+    /// The request that has started the last job, with which that job can start again.
+    job: Option<Request>,
     /// The task that was started last, or the helper of another worker's.
     task: Option<Box<dyn AnyTask>>,
     schedule: Schedule,
     cache: Cache,
     /// The serialised work items of each unanswered [`Request::Play`], oldest first. The request at the front is in progress.
     plays: VecDeque<Vec<Vec<u8>>>,
+    /// The slugs of the protocols that jobs have asked for.
+    wanted: Vec<&'static str>,
     /// The port's listener. It owns the server, until [`Server::stop`] removes it.
     listener: Option<EventListener>,
 }
@@ -54,28 +72,31 @@ struct Schedule {
 
 impl Server {
     /// Sends `Reply::Ready`, and then answers the requests at `port` until an empty message arrives.
-    pub fn start(port: MessagePort, slice_ms: f64) {
+    fn start(port: MessagePort, slice_ms: f64) {
         let server = Rc::new_cyclic(|this| {
-            let (this, port, cache) = (this.clone(), port.clone(), Cache::default());
-            let schedule = Schedule::default();
             RefCell::new(Self {
-                this,
-                port,
+                this: this.clone(),
+                port: port.clone(),
+                inbox: VecDeque::new(),
+                is_reading: false,
                 slice_ms,
+                job: None,
                 task: None,
-                schedule,
-                cache,
+                schedule: Schedule::default(),
+                cache: Cache::default(),
                 plays: VecDeque::new(),
+                wanted: Vec::new(),
                 listener: None,
             })
         });
         let owner = Rc::clone(&server);
         let listener = EventListener::new(&port, "message", move |event| {
-            let bytes = message_bytes(event);
+            let (bytes, mut server) = (message_bytes(event), owner.borrow_mut());
             if bytes.is_empty() {
-                owner.borrow_mut().stop();
-            } else if let Some(request) = unpack(&bytes) {
-                owner.borrow_mut().handle(request);
+                server.stop();
+            } else {
+                server.inbox.extend(unpack(&bytes));
+                server.start_reading();
             }
         });
         server.borrow_mut().listener = Some(listener);
@@ -83,10 +104,21 @@ impl Server {
         reply(&port, &Reply::Ready);
     }
 
+    fn start_reading(&mut self) {
+        if !std::mem::replace(&mut self.is_reading, true) {
+            let this = self.this.clone();
+            spawn_local(async move { _ = read_inbox(this).await });
+        }
+    }
+
     fn handle(&mut self, request: Request) {
         match request {
-            Request::Start(name, request) => self.start_job(name, request, true),
-            Request::Restart(name, request) => self.start_job(name, request, false),
+            Request::Start(ref name, ref input)
+            | Request::Restart(ref name, ref input)
+            | Request::Join(ref name, ref input) => {
+                self.job = Some(request.clone());
+                self.start_job(name, input);
+            }
             Request::Pause => {
                 self.schedule.is_paused = true;
                 // Without a timer, the task may have finished while this request was on its way.
@@ -100,23 +132,14 @@ impl Server {
                     self.work();
                 }
             }
-            Request::Join(name, request) => {
-                self.replace_task(&name, &request).iter().for_each(|own| reply(&self.port, own))
-            }
             Request::Define(sources) => {
                 sources.iter().for_each(|(slug, text)| PROGRAMS.add_source(slug, text));
-                let port = self.port.clone();
-                wasm_bindgen_futures::spawn_local(async move {
-                    if let Some(interpreter) = protocols::load_interpreter().await {
-                        PROGRAMS.set_interpreter(interpreter);
-                    }
-                    reply(&port, &Reply::Defined(PROGRAMS.has_interpreter()));
-                });
+                reply(&self.port, &Reply::Defined(PROGRAMS.has_interpreter()));
             }
             Request::Play(parts) => {
                 self.plays.push_back(parts);
                 if let Some(server) = self.this.upgrade().filter(|_| self.plays.len() == 1) {
-                    wasm_bindgen_futures::spawn_local(async move { while play(&server).await.is_some() {} });
+                    spawn_local(async move { while play(&server).await.is_some() {} });
                 }
             }
             Request::Add(results) => {
@@ -128,24 +151,41 @@ impl Server {
         }
     }
 
-    /// Starts a job. Only reading a lesson or a run text shows whether it needs the built-in programs.
-    fn start_job(&mut self, name: String, request: Vec<u8>, may_ask_for_programs: bool) {
-        let Some(outcome) = PROGRAMS.if_downloaded(|| self.replace_task(&name, &request)) else {
-            self.task = None;
-            let answer = if may_ask_for_programs {
-                Reply::WantsPrograms(Request::Restart(name, request))
-            } else {
-                Reply::LacksPrograms
-            };
-            return reply(&self.port, &answer);
-        };
-        if let Some(outcome) = outcome {
-            return reply(&self.port, &outcome);
+    fn start_job(&mut self, name: &str, input: &[u8]) {
+        let (answer, missing) = PROGRAMS.noting_missing(|| self.replace_task(name, input));
+        if self.restart_if(missing) {
+            return;
         }
-        if let Some((request, workers_max)) = self.task.as_ref().and_then(|task| task.helper_request()) {
-            reply(&self.port, &Reply::WantsHelpers(Request::Join(name, request), workers_max));
+        if let Some(answer) = answer {
+            return reply(&self.port, &answer);
+        }
+        if matches!(self.job, Some(Request::Join(..))) {
+            return;
+        }
+        if let Some((input, workers_max)) = self.task.as_ref().and_then(|task| task.helper_request()) {
+            reply(&self.port, &Reply::WantsHelpers(Request::Join(name.into(), input), workers_max));
         }
         self.work();
+    }
+
+    /// If the job has missed something that can be downloaded, drops its task and starts the job again. Returns whether it did.
+    fn restart_if(&mut self, mut missing: Missing) -> bool {
+        // A protocol that the build does not include has no part to load.
+        missing.protocols.retain(|slug| !parts::is_loaded(slug));
+        let Some(job) = self.job.take_if(|_| missing != Missing::default()) else { return false };
+        self.task = None;
+        self.wanted.extend(missing.protocols);
+        match job {
+            job if !missing.has_programs => {
+                self.inbox.push_front(job);
+                self.start_reading();
+            }
+            Request::Start(name, input) => {
+                reply(&self.port, &Reply::WantsPrograms(Request::Restart(name, input)))
+            }
+            _ => reply(&self.port, &Reply::LacksPrograms),
+        }
+        true
     }
 
     /// Drops the task, and starts another. Returns a refusal, or the answer to a call.
@@ -163,12 +203,28 @@ impl Server {
         }
     }
 
-    /// Advances the task for one slice, or until it waits for parts. Schedules the next slice, so that waiting messages are
-    /// handled first.
+    /// Advances the task for one slice, and schedules the next slice, so that waiting messages are handled first.
     fn work(&mut self) {
+        self.schedule.next_slice = None;
+        let (status, missing) = PROGRAMS.noting_missing(|| self.advance());
+        let Some(status) = status.filter(|_| !self.restart_if(missing)) else { return };
+        if status == Status::Running && self.schedule.parts == 0 {
+            let this = self.this.clone();
+            self.schedule.next_slice = Some(Timeout::new(0, move || {
+                if let Some(server) = this.upgrade() {
+                    server.borrow_mut().work();
+                }
+            }));
+        }
+        if status == Status::Finished || Date::now() >= self.schedule.update_due_ms {
+            self.send_update();
+        }
+    }
+
+    /// Advances the task until the slice ends or the task waits for parts. Returns `None` if there is no task, or it is paused.
+    fn advance(&mut self) -> Option<Status> {
         let schedule = &mut self.schedule;
-        schedule.next_slice = None;
-        let Some(task) = self.task.as_mut().filter(|_| !schedule.is_paused) else { return };
+        let task = self.task.as_mut().filter(|_| !schedule.is_paused)?;
         let (start_ms, mut status) = (Date::now(), Status::Running);
         while status == Status::Running && schedule.parts == 0 && Date::now() - start_ms < self.slice_ms {
             let parts = task.next_parts();
@@ -187,17 +243,7 @@ impl Server {
             }
         }
         schedule.worked_ms += Date::now() - start_ms;
-        if status == Status::Running && schedule.parts == 0 {
-            let this = self.this.clone();
-            schedule.next_slice = Some(Timeout::new(0, move || {
-                if let Some(server) = this.upgrade() {
-                    server.borrow_mut().work();
-                }
-            }));
-        }
-        if status == Status::Finished || Date::now() >= schedule.update_due_ms {
-            self.send_update();
-        }
+        Some(status)
     }
 
     fn send_update(&mut self) {
@@ -211,11 +257,54 @@ impl Server {
     /// Cancels all work and frees the server. This is how a server in the page's thread ends; a Web Worker is terminated.
     fn stop(&mut self) {
         (self.task, self.schedule) = (None, Schedule::default());
+        self.inbox.clear();
         self.port.close();
         // The listener is running now, so it is dropped in a later task.
         let listener = self.listener.take();
         Timeout::new(0, move || drop(listener)).forget();
     }
+}
+
+/// Handles the waiting requests in order, each after its parts have loaded. Returns `None` if the server has stopped meanwhile.
+async fn read_inbox(this: Weak<RefCell<Server>>) -> Option<()> {
+    loop {
+        let next = this.upgrade()?.borrow_mut().inbox.pop_front();
+        let Some(request) = next else { break };
+        let wanted = this.upgrade()?.borrow().wanted.clone();
+        let has_loaded = load_for(&request, &wanted).await;
+        let server = this.upgrade()?;
+        if has_loaded {
+            server.borrow_mut().handle(request);
+        } else {
+            reply(&server.borrow().port, &Reply::LacksPart);
+        }
+    }
+    this.upgrade()?.borrow_mut().is_reading = false;
+    Some(())
+}
+
+/// Loads what a request needs, apart from the protocols that its job has yet to ask for. Returns `false` if a download has failed.
+async fn load_for(request: &Request, protocols: &[&str]) -> bool {
+    match request {
+        Request::Start(name, _) | Request::Restart(name, _) | Request::Join(name, _) => {
+            let part = jobs::part_of(name).unwrap_or_default();
+            let searched = protocols.iter().filter(|_| part == jobs::SEARCH_PART);
+            let checkers = Vec::from_iter(searched.map(|slug| parts::checker_of(slug)));
+            // A checker's entry replaces that of its protocol, so the checker must be registered later.
+            load_all([part].iter().chain(protocols).copied()).await
+                && load_all(checkers.iter().map(String::as_str)).await
+        }
+        // Without the interpreter, only the jobs that need a program fail.
+        Request::Define(_) => {
+            protocols::start_interpreter(&parts::checker_of(parts::PROGRAMS)).await;
+            true
+        }
+        _ => true,
+    }
+}
+
+async fn load_all(names: impl Iterator<Item = &str>) -> bool {
+    join_all(names.map(parts::load)).await.into_iter().all(|has_loaded| has_loaded)
 }
 
 /// Runs the work items of the oldest `Request::Play` until the time slice ends, but at least one, and replies with the results

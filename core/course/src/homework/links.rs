@@ -12,7 +12,7 @@ use crate::lesson::StudentId;
 use crate::wrapping::{
     JOINED_MARKS_MAX, decoded, is_payload, layers, skip_break, split_payload, text_values,
 };
-use playground_engine::entry::Entry;
+use playground_engine::entry::SystemName;
 use playground_engine::recipe::{LinkError, Recipe};
 
 /// What a link begins with.
@@ -82,7 +82,7 @@ pub(super) enum Target {
 }
 
 /// Returns the first links in a cell: the runs in order, and then the scenarios.
-pub(super) fn find(entries: &[Entry], cell: &str) -> Vec<Link> {
+pub(super) fn find(systems: &[SystemName], cell: &str) -> Vec<Link> {
     if !cell.contains(['.', '#', '/', '%']) {
         return vec![];
     }
@@ -112,7 +112,7 @@ pub(super) fn find(entries: &[Entry], cell: &str) -> Vec<Link> {
             ..address.clone()
         })
     });
-    let scenarios = entries.iter().filter_map(|entry| find_scenario(&text, entry.meta.slug));
+    let scenarios = systems.iter().filter_map(|(slug, _)| find_scenario(&text, slug));
     // HTML has each link twice: as the address and as the text.
     let mut links: Vec<_> = runs.chain(scenarios).take(2 * ROW_LINKS_MAX + 1).collect();
     let target = count.and_then(|(count, _)| missing_answers(&links, count));

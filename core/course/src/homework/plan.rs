@@ -142,7 +142,7 @@ impl Plan {
             tasks.iter().enumerate().filter(|(index, _)| only_task.is_none_or(|only| only == *index));
         let is_varied = graded.any(|(_, task)| task.is_varied);
         let uses_link_ids = (assignment.is_homework || is_varied) && input.id_column.is_none();
-        let mut list = read::read(catalogue.protocols, input, uses_link_ids)?;
+        let mut list = read::read(&catalogue.protocol_names(), input, uses_link_ids)?;
         list.notes.extend(assignment.warnings.iter().map(|why| format!("In the lesson's {why}.")));
         ids::adopt_confirmed(&mut list);
         let ids_of_links = ids::of_links(&list);

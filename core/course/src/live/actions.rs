@@ -91,7 +91,8 @@ fn unchecked_commands(entry: &Entry, action: MainAction, session: &Session) -> R
         _ => return Ok(vec![]),
     };
     // In an idle cluster or a Byzantine protocol, the servers notice a faulty leader only during a request.
-    let needs_request = group.is_role() && (frame.next_at.is_none() || !entry.meta.behaviours.is_empty());
+    let is_idle_leader = frame.next_at.is_none() && group.running().len() == 1;
+    let needs_request = group.is_role() && (is_idle_leader || !entry.meta.behaviours.is_empty());
     let first = main_actions(entry)[0];
     let first_request = match first.effect {
         MainEffect::Request(_) if needs_request => commands(entry, first, session).unwrap_or_default(),

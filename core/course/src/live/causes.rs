@@ -23,7 +23,7 @@ pub struct Cause {
     /// The step's main rule. Of several steps with the same rule, only the latest is shown. `None` for a request, which is never left out.
     rule: Option<String>,
     /// Whether the step only passes a message between servers, such as one vote among several.
-    is_detail: bool,
+    pub(super) is_detail: bool,
 }
 
 impl Cause {

@@ -5,11 +5,16 @@
 
 mod actions;
 mod causes;
+pub mod front;
+mod narration;
 mod nodes;
+mod playback;
 mod requests;
 
 pub use actions::{awaited_role, commands, is_broken, main_actions, offered_actions};
 pub use causes::{CAUSES_MAX, Cause, CauseFinder};
+pub use narration::Narration;
+pub use playback::{Playback, Screen};
 
 use crate::address::LIVE_NAME;
 use playground_engine::entry::{Entry, OpenError};

@@ -7,10 +7,12 @@ use playground_core::recipe::Recipe;
 use playground_core::registry::Systems as _;
 use playground_core::script::play_on;
 use playground_core::session::Session;
-use playground_core::view::{Lens, MarkKind};
+use playground_core::view::{Lens, MarkKind, Status};
 use playground_course::live::{self, is_broken};
+use playground_engine::entry::Entry;
 use playground_engine::fingerprint::Fingerprint;
-use playground_engine::protocol::MainEffect;
+use playground_engine::id::NodeId;
+use playground_engine::protocol::{MainAction, MainEffect};
 use std::fmt::Write;
 
 /// Presses the button with this label, and returns the titles of its steps.
@@ -93,27 +95,70 @@ fn no_main_action_breaks_a_guarantee_unless_its_name_says_so() {
     assert_eq!(complaints, [""; 0]);
 }
 
+/// Presses a fault's button, and returns what its name or its sentences say that is not so. `None` if the button is refused.
+fn untrue_claims(entry: &Entry, action: MainAction, session: &mut Session) -> Option<Vec<String>> {
+    let mut untrue = vec![];
+    for command in live::commands(entry, action, session).ok()? {
+        let before = session.frame(&Lens::BARE);
+        session.command(command.clone()).unwrap();
+        let after = session.frame(&Lens::BARE);
+        let title = after.last.as_ref().unwrap().title.plain();
+        let is_up = |id: &NodeId| before.nodes[id.index()].status == Status::Up;
+        let names = |id: &NodeId| title.contains(&before.nodes[id.index()].name);
+        let has_role = |id: &NodeId| {
+            let role = &before.nodes[id.index()].view.role;
+            role != "spare" && (role == action.nodes || !entry.meta.roles.contains(&action.nodes))
+        };
+        let is_true = match &command {
+            Command::Crash(id) | Command::Pause(id) => {
+                is_up(id) && names(id) && has_role(id) && after.nodes[id.index()].status != Status::Up
+            }
+            Command::Byzantine { node, behaviour } => {
+                names(node) && before.nodes[node.index()].behaviour.is_some() == (*behaviour == 0)
+            }
+            Command::Restart(id) | Command::Resume(id) => !is_up(id) && names(id),
+            Command::Cut { from, to, .. } => {
+                before.cuts.is_empty()
+                    && after.cuts.len() == 2 * from.len() * to.len()
+                    && from.iter().chain(to).all(names)
+            }
+            Command::HealAll => !before.cuts.is_empty() && after.cuts.is_empty(),
+            // A request only makes the others notice the fault, so it must not add or remove a server.
+            _ => before
+                .nodes
+                .iter()
+                .zip(after.nodes.iter())
+                .all(|(old, new)| (old.view.role == "spare") == (new.view.role == "spare")),
+        };
+        untrue.extend((!is_true).then_some(title));
+    }
+    Some(untrue)
+}
+
 #[test]
-fn in_no_pair_of_main_actions_does_a_crash_hit_a_spare_node() {
-    let mut pairs = 0;
+fn after_any_other_main_action_a_fault_does_what_its_name_and_its_sentence_say() {
+    let (mut pairs, mut complaints) = (0, vec![]);
     for (slug, _) in all_systems::catalogue().names().iter() {
         let entry = catalogue().find(slug).unwrap();
         let session = &mut live::open(entry, &live::recipe(entry)).unwrap();
         let (start, actions) = (session.present(), live::offered_actions(entry, session));
-        for crash in actions.iter().filter(|action| action.effect == MainEffect::Crash) {
+        for fault in actions.iter().filter(|action| !matches!(action.effect, MainEffect::Request(_))) {
             for first in &actions {
                 session.rewind(start);
                 let _ = press(session, first.label);
                 session.seek(session.present() + 40);
-                let frame = session.frame(&Lens::BARE);
-                if let Ok([.., Command::Crash(id)]) = live::commands(entry, *crash, session).as_deref() {
-                    assert_ne!(frame.nodes[id.index()].view.role, "spare", "{slug}, after {}", first.label);
-                    pairs += 1;
-                }
+                let Some(untrue) = untrue_claims(entry, *fault, session) else { continue };
+                complaints.extend(
+                    untrue
+                        .iter()
+                        .map(|title| format!("{slug}, {} after {}: {title}", fault.label, first.label)),
+                );
+                pairs += 1;
             }
         }
     }
-    assert!(pairs > 100, "{pairs}");
+    assert_eq!(complaints, [""; 0]);
+    assert!(pairs > 300, "{pairs}");
 }
 
 #[test]

@@ -6,9 +6,8 @@ use playground_core::recipe::Recipe;
 use playground_core::registry::Systems as _;
 use playground_core::session::Session;
 use playground_core::view::{Frame, Lens};
-use playground_course::live::{self, CauseFinder};
+use playground_course::live::{self, CauseFinder, Playback, front};
 use playground_engine::entry::Entry;
-use playground_engine::time::Time;
 
 /// The buttons of a suggestion, each with the seconds for which the viewer then watches.
 type Presses = &'static [(&'static str, u32)];
@@ -56,52 +55,42 @@ const GOALS: [(&str, Presses, &str); 32] = [
 /// The number of times in a second that the viewer looks at the page.
 const LOOKS: u32 = 5;
 
-/// Plays a live cluster as the page does.
+/// Watches a live cluster, and presses its buttons.
 struct Viewer {
     entry: &'static Entry,
-    session: Session,
-    now_us: f64,
-    finder: CauseFinder,
+    shown: Playback,
 }
 
 impl Viewer {
     fn new(slug: &str) -> Self {
         let entry = catalogue().find(slug).unwrap();
-        let session = live::open(entry, &live::recipe(entry)).unwrap();
-        Self { entry, now_us: session.now().us() as f64, session, finder: CauseFinder::default() }
+        Self { entry, shown: Playback::new(live::open(entry, &live::recipe(entry)).unwrap()) }
     }
 
     /// Returns the sentence and the causes.
     fn read(&mut self) -> Vec<String> {
-        let mut frame = self.session.frame_at(Time(self.now_us as u64), &Lens::default());
-        let figure = self.session.illustrate(&mut frame).into_iter().next();
-        let sentence = figure.map_or(frame.annotations.conclusion, |figure| figure.conclusion);
-        let causes = self.finder.causes(&mut self.session).into_iter().map(|cause| cause.sentence);
-        [sentence].into_iter().chain(causes).collect()
+        let narration = self.shown.screen().narration;
+        [narration.present]
+            .into_iter()
+            .chain(narration.causes.into_iter().map(|cause| cause.sentence))
+            .collect()
     }
 
     /// Lets the time until the next look pass.
     fn wait(&mut self) {
-        let frame = self.session.frame(&Lens::BARE);
-        if frame.next_at.is_some() {
-            let speed = live::speed(&self.session);
-            self.now_us = live::later_time_us(&frame, self.now_us, 1e6 / f64::from(LOOKS), speed);
-        }
-        while self.session.next_at().is_some_and(|next| next.us() as f64 <= self.now_us) {
-            self.session.step();
-        }
+        self.shown.advance(1_000 / LOOKS);
     }
 
     fn press(&mut self, label: &str) {
-        let offered = live::offered_actions(self.entry, &self.session);
+        let offered = live::offered_actions(self.entry, &self.shown.session);
         let action = offered.into_iter().find(|action| action.label == label).unwrap();
-        let by_us = (self.now_us as u64).saturating_sub(self.session.now().us());
-        let wait = (by_us > 0 && self.session.next_at().is_some()).then_some(Command::Wait { by_us });
-        let commands = live::commands(self.entry, action, &self.session);
+        let by_us = (self.shown.now_us as u64).saturating_sub(self.shown.session.now().us());
+        let wait = (by_us > 0 && self.shown.session.next_at().is_some()).then_some(Command::Wait { by_us });
+        let commands = live::commands(self.entry, action, &self.shown.session);
         for command in wait.into_iter().chain(commands.unwrap_or_else(|reason| panic!("{label}: {reason}"))) {
-            self.session.command(command).unwrap();
+            self.shown.session.command(command).unwrap();
         }
-        self.now_us = self.session.now().us() as f64;
+        self.shown.now_us = self.shown.session.now().us() as f64;
     }
 }
 
@@ -109,8 +98,8 @@ impl Viewer {
 fn each_live_cluster_opens_after_its_start_with_a_sentence() {
     for (slug, ..) in GOALS {
         let mut viewer = Viewer::new(slug);
-        assert_eq!(viewer.session.present() == 0, viewer.entry.meta.live_start.is_empty(), "{slug}");
-        assert!(live::suggestion(viewer.entry, &viewer.session.recipe()).is_some(), "{slug}");
+        assert_eq!(viewer.shown.session.present() == 0, viewer.entry.meta.live_start.is_empty(), "{slug}");
+        assert!(live::suggestion(viewer.entry, &viewer.shown.session.recipe()).is_some(), "{slug}");
         assert_ne!(viewer.read()[0], "", "{slug}");
     }
     assert_eq!(all_systems::catalogue().names().len(), GOALS.len() + 1, "only ping-pong has no goal");
@@ -149,8 +138,74 @@ fn each_suggestion_shows_its_point_within_three_presses_whenever_the_viewer_begi
 }
 
 #[test]
+fn the_front_page_elects_a_leader_and_commits_a_write_without_being_asked() {
+    let entry = catalogue().find(front::SLUG).unwrap();
+    let mut playback = front::open(entry, 0).unwrap();
+    let mut told = String::new();
+    for ms in (0..front::RECORDED_MS).step_by(front::TICK_MS as usize) {
+        let screen = playback.screen();
+        let line = front::sentence(&screen.narration, &screen.frame) + "\n";
+        if !told.ends_with(&line) {
+            told += &format!("{ms} ms: {line}");
+        }
+        playback.advance(front::TICK_MS);
+    }
+    expect_test::expect![[r#"
+        0 ms: The logs are empty, and there is no leader yet.
+        650 ms: n5 becomes a candidate and asks for votes.
+        1600 ms: n5 wins the election.
+        3350 ms: n5 commits a no-op: 3 of 5 have confirmed it.
+        3450 ms: c1 asks n5 to write x ← 1.
+        3800 ms: n5 appends c1’s request to its log.
+        4800 ms: n5 commits x ← 1: 3 of 5 have confirmed it.
+        5450 ms: c1 learns that its request is done.
+        8900 ms: The leader sends heartbeats, so no follower times out.
+    "#]]
+    .assert_eq(&told);
+    assert_eq!(front::open(entry, front::RECORDED_MS).unwrap().now(), playback.now());
+    let labels = Vec::from_iter(front::actions(entry).iter().map(|action| action.label));
+    assert_eq!(labels, ["Crash the leader", "Write", "Partition", "Repair"]);
+}
+
+#[test]
+fn the_front_page_says_when_no_majority_is_left() {
+    let entry = catalogue().find(front::SLUG).unwrap();
+    let mut viewer = Viewer { entry, shown: front::open(entry, front::STILL_MS).unwrap() };
+    let told = [(); 3].map(|()| {
+        viewer.press("Crash the leader");
+        (0..15 * LOOKS).for_each(|_| viewer.wait());
+        let screen = viewer.shown.screen();
+        front::sentence(&screen.narration, &screen.frame).starts_with("Only 2 of 5 servers run")
+    });
+    assert_eq!(told, [false, false, true]);
+}
+
+#[test]
+fn between_steps_the_sentence_reports_no_harm_that_the_verdicts_lack() {
+    let mut unfounded = vec![];
+    for (slug, presses, _) in GOALS {
+        let mut viewer = Viewer::new(slug);
+        for (label, seconds) in presses {
+            if *label != "Play" {
+                viewer.press(label);
+            }
+            for _ in 0..seconds * LOOKS {
+                viewer.wait();
+                let (narration, findings) =
+                    (viewer.shown.screen().narration, viewer.shown.session.findings());
+                let has_failed = findings.properties.iter().any(|property| property.failure.is_some());
+                if narration.is_harmful && !has_failed && findings.anomalies.is_empty() {
+                    unfounded.push(format!("{slug}: {}", narration.present));
+                }
+            }
+        }
+    }
+    assert_eq!(unfounded, [""; 0]);
+}
+
+#[test]
 fn the_traitor_lies_to_each_lieutenant() {
-    let session = &mut Viewer::new("byzantine-generals").session;
+    let session = &mut Viewer::new("byzantine-generals").shown.session;
     session.seek(100);
     let steps = session.steps(1..100);
     let sentences = steps.iter().map(|step| playground_course::stops::sentence(step).plain());
@@ -229,9 +284,9 @@ fn the_screen_between_two_steps_is_the_screen_after_a_wait_until_that_time() {
                 // The first moments after a press change most.
                 if look.is_power_of_two() {
                     different.extend(
-                        difference_of_a_wait(&mut viewer.session).map(|text| format!("{slug}, {text}")),
+                        difference_of_a_wait(&mut viewer.shown.session).map(|text| format!("{slug}, {text}")),
                     );
-                    viewer.now_us = viewer.session.now().us() as f64;
+                    viewer.shown.now_us = viewer.shown.session.now().us() as f64;
                 }
                 viewer.wait();
             }

@@ -53,7 +53,7 @@ impl Task for ExportSlides {
         if deck.slides.is_empty() {
             return Err(Error::new("there are no slides: a lesson needs a `run` block to have any"));
         }
-        // The page's worker downloads programs only if a task looks for them while it starts.
+        // A missing system is found before any slide is painted.
         for slide in &deck.slides {
             catalogue.entry_of(&slide.run).map_err(Error::new)?;
         }

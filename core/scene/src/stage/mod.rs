@@ -2,6 +2,7 @@
 
 mod arrangement;
 pub mod compact;
+pub mod front;
 pub(crate) mod zoom;
 
 pub(crate) use arrangement::OVERHANG;

@@ -5,10 +5,8 @@
 
 use crate::markup::Markup;
 use expect_test::expect_file;
-use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, catalogue};
 use playground_core::session::Session;
-use playground_engine::tour::TourProgress;
 use playground_engine::view::figure::{Figure, FigureBody};
 use playground_engine::view::{Frame, Lens, Panel};
 use playground_scene::figures::{self, Canvas};
@@ -24,16 +22,12 @@ const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/first-sc
 const DESKTOP: (f64, f64) = (1424.0, 590.0);
 /// The width of the side panel. While the panel is folded, only the figures get that width.
 const SIDE_WIDTH: f64 = 286.0;
-/// The stage of a tour in that window.
-const DESKTOP_TOUR: (f64, f64) = (1424.0, 671.0);
-/// The magnification of a topology that a tour shows alone in that window.
-const TOUR_ZOOM: f64 = 21.6 / 13.0;
 /// The stage of a frame of 700 × 560 pixels.
 const FRAME: (f64, f64) = (684.0, 400.0);
 /// The width of the stage on a phone of 390 pixels, and the height that a figure aims at there.
 const PHONE: (f64, f64) = (374.0, 380.0);
-/// The height of a topology without a figure, as in a tour, on a phone of 390 × 664 pixels.
-const PHONE_TOUR_HEIGHT: f64 = 424.0;
+/// The height of a topology without a figure, on a phone of 390 × 664 pixels.
+const PHONE_TOPOLOGY_HEIGHT: f64 = 424.0;
 /// The height of a topology that stands over logs, and the height that those logs aim at.
 const STACKED_HEIGHT: f64 = 240.0;
 /// The height of the topology's legend.
@@ -71,11 +65,9 @@ impl Opening {
     }
 
     fn topology(&self, frame: &Frame, width: f64, height: f64) -> String {
-        let zoom = if width == DESKTOP_TOUR.0 { TOUR_ZOOM } else { 1.0 };
-        let (width, height) = (width / zoom, height / zoom);
         let now_us = frame.now.us() as f64;
         let options = Still { width, height, placement: Placement::default(), now_us, marked: &[] };
-        placed(still(self.session.meta(), frame, &options), zoom, 0.0, 0.0)
+        placed(still(self.session.meta(), frame, &options), 1.0, 0.0, 0.0)
     }
 
     /// Draws the topology with the figures beside or under it. `side` is the width that the topology leaves for the side panel.
@@ -144,7 +136,7 @@ impl Opening {
     fn on_phone(&self) -> (String, f64) {
         let (width, height) = PHONE;
         let Some(first) = self.figures.first() else {
-            return (self.topology(&self.frame, width, PHONE_TOUR_HEIGHT), PHONE_TOUR_HEIGHT);
+            return (self.topology(&self.frame, width, PHONE_TOPOLOGY_HEIGHT), PHONE_TOPOLOGY_HEIGHT);
         };
         let draw =
             |height| figures::draw(first, &self.canvas(width - 2.0 * MARGIN, height).for_figure(first, 1));
@@ -158,10 +150,10 @@ impl Opening {
     }
 
     /// Returns the three pictures. The style sheet shows the one that suits the window.
-    fn pictures(&self, desktop: (f64, f64), side: f64) -> String {
+    fn pictures(&self) -> String {
         let (phone, phone_height) = self.on_phone();
         let sizes = [
-            ("desktop", self.side_by_side(desktop, side), desktop),
+            ("desktop", self.side_by_side(DESKTOP, SIDE_WIDTH), DESKTOP),
             ("frame", self.in_frame(), FRAME),
             ("phone", phone, (PHONE.0, phone_height)),
         ];
@@ -200,8 +192,8 @@ fn captioned(
 /// of the class `first-system` stand in for them if the address names another run.
 fn system_screen(entry: &Entry) -> String {
     let scenario = &entry.scenarios[0];
-    let pictures = Opening::new(entry.scenario(scenario.id).unwrap().without_empty_start().session)
-        .pictures(DESKTOP, SIDE_WIDTH);
+    let pictures =
+        Opening::new(entry.scenario(scenario.id).unwrap().without_empty_start().session).pictures();
     let [system, summary, title, caption] =
         [entry.meta.title, entry.meta.summary, scenario.title, scenario.caption].map(svg::escape);
     format!(
@@ -210,24 +202,9 @@ fn system_screen(entry: &Entry) -> String {
     )
 }
 
-/// Returns the first screen of a system's tour.
-fn tour_screen(entry: &Entry) -> String {
-    let tour = entry.meta.tour.unwrap();
-    let params = tour.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-    let mut opening =
-        Opening::new(entry.open(&Recipe { params, seed: tour.seed, ..Recipe::of(entry.meta) }).unwrap());
-    let mut progress = TourProgress::new(tour);
-    assert_eq!(progress.advance(&opening.session, &opening.frame), Some(vec![]), "the tour begins at once");
-    progress.simplify(&mut opening.figures, &mut opening.frame);
-    let sentence = svg::escape(&progress.words(progress.step().unwrap().text, &opening.frame));
-    let (title, pictures) = (svg::escape(entry.meta.title), opening.pictures(DESKTOP_TOUR, 0.0));
-    format!("<h1>{title}</h1>\n{pictures}<p class=\"first-words first-tour\">{sentence}</p>\n")
-}
-
 #[test]
 fn the_page_begins_with_the_current_first_screen_of_each_system() {
-    let home = &catalogue()[0];
-    let mut screens = vec![("home-tour", tour_screen(home)), ("home", system_screen(home))];
+    let mut screens = Vec::from(crate::front::files());
     let entries = catalogue().iter().chain(playground_quickjs::catalogue(&[]).all());
     screens.extend(entries.map(|entry| (entry.meta.slug, system_screen(entry))));
     for (name, screen) in &screens {

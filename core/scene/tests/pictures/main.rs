@@ -2,6 +2,7 @@
 //!
 //! With `PICTURES=FOLDER`, the tests also write what they check as SVG files.
 
+mod animation;
 mod cycle;
 mod embeds;
 mod exercises;
@@ -9,6 +10,7 @@ mod figure_nodes;
 mod figures;
 mod findings;
 mod first_screens;
+mod front;
 mod intervals;
 mod markup;
 mod node_names;

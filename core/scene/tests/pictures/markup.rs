@@ -68,7 +68,7 @@ impl Markup {
     }
 }
 
-fn is_geometry(attribute: &str) -> bool {
+pub(crate) fn is_geometry(attribute: &str) -> bool {
     ["x", "y", "width", "height", "cx", "cy", "d", "transform"].contains(&attribute)
 }
 
@@ -84,7 +84,7 @@ fn apply_offset(shape: &mut Shape) {
 }
 
 /// Rounds each number in `text` to an integer, except numbers below 10, since small symbols need the precision.
-fn rounded(text: &str) -> String {
+pub(crate) fn rounded(text: &str) -> String {
     let is_separator = |letter: char| !letter.is_ascii_digit() && letter != '.';
     let round = |part: &str| {
         let (number, separator) = part.split_at(part.trim_end_matches(is_separator).len());

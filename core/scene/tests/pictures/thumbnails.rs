@@ -46,7 +46,7 @@ const STEPS: &[(&str, u64)] = &[
     ("nakamoto", 16),
 ];
 
-fn system_picture(entry: &Entry) -> Picture {
+pub(crate) fn system_picture(entry: &Entry) -> Picture {
     let session = entry.scenario(entry.scenarios[0].id).unwrap().session;
     let chosen = STEPS.iter().find(|(slug, _)| *slug == entry.meta.slug);
     let step = chosen.map_or(session.length(), |(_, step)| *step);
@@ -64,7 +64,7 @@ fn failure_pictures(file: &str) -> [Picture; 2] {
         .map(|run| picture(systems.find(&run.protocol).unwrap().open(run).unwrap(), run.length))
 }
 
-fn course_file(name: &str) -> String {
+pub(crate) fn course_file(name: &str) -> String {
     std::fs::read_to_string(format!("{ROOT}/static/course/{name}")).unwrap()
 }
 
@@ -93,7 +93,7 @@ fn picture(mut session: Session, step: u64) -> Picture {
 }
 
 /// Returns a `<symbol>` element and a line break.
-fn symbol_line(id: &str, picture: Picture) -> String {
+pub(crate) fn symbol_line(id: &str, picture: Picture) -> String {
     let width = picture.width;
     let Markup { elements, height, .. } = Markup::without_legend(picture);
     assert!(!elements.is_empty(), "{id}");

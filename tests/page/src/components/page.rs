@@ -14,8 +14,8 @@ async fn open(address: &str) -> Mounted {
 }
 
 #[wasm_bindgen_test]
-async fn a_first_visit_starts_the_tour_and_exploring_opens_a_live_cluster() {
-    let page = open("").await;
+async fn leaving_a_tour_opens_a_live_cluster() {
+    let page = open("#raft/first-minute").await;
     assert_eq!((page.count(".tour"), page.count(".transport")), (1, 0));
     page.click_button("Play with a live cluster").await;
     assert_eq!(page.text("h1"), format!("{} · Live cluster", protocols::first().meta.title));

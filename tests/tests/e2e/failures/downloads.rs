@@ -19,11 +19,14 @@ const NEEDED: &[Download] = &[
     ("page/catalogue.wasm", "#systems", OPEN_CATALOGUE),
     ("page/editor.wasm", ECHO_LAB, OPEN_EDITOR.failing_in(".lesson-loading")),
     ("page/lessons.wasm", "?lesson=course/quorums.md", OPEN_LESSON),
+    ("page/measure-jobs.wasm", "#raft@174", MEASURES),
     ("page/measures.wasm", "#raft@174", MEASURES.failing_in(".side")),
     ("page/multi-paxos.wasm", "?lesson=course/raft-and-paxos.md#raft", OPEN_LESSON),
     ("page/paxos.wasm", "#raft", COMPARE_WITH_PAXOS),
     ("page/pbft.wasm", "#pbft", OPEN_PBFT_LINK),
     ("page/programs.wasm", "#raft", SWITCH_TO_PROGRAM),
+    ("page/raft-checker.wasm", "#raft", QUESTIONS),
+    ("page/server.wasm", "#raft", QUESTIONS),
     ("page/slides.wasm", "#raft", PRESENT),
     ("programs/editor.js", "#program", OPEN_EDITOR),
     ("programs/interpreter.js", "#program", PLAY_PROGRAM),
@@ -34,10 +37,7 @@ const NEEDED: &[Download] = &[
     ("search/texts.json", "#raft", SEARCH_SITE),
     ("standalone/inline.js", "#raft", SAVE_AS_HTML),
     ("standalone/save.js", "#raft", SAVE_AS_HTML),
-    ("standalone/start-worker.js", "#raft", SAVE_AS_HTML),
     ("standalone/start.js", "#raft", SAVE_AS_HTML),
-    ("worker/worker.js", "#raft@174", MEASURES),
-    ("worker/worker_bg.wasm", "#raft", QUESTIONS),
 ];
 
 /// Optional files: if one fails to download, the action that requested it must still succeed.
@@ -110,7 +110,7 @@ fn a_lab_gets_no_mark_without_an_interpreter_and_passes_if_only_its_helper_has_n
         page.before_each_load(include_str!("end-workers.js"))?;
         open(page, ECHO_LAB)?;
         enter_solution(page)?;
-        let path = path_of("programs/quickjs.wasm")?;
+        let path = path_of("programs/interpreter.js")?;
         page.server().refuse(&path, 0);
         (TEST_LAB.start)(page)?;
         says(page, TEST_LAB.panel, "the JavaScript interpreter could not be loaded")?;
@@ -152,7 +152,7 @@ fn an_element_is_tried_again_and_does_without_shared_downloads() {
         page.server().refuse("/element/source.js", 0);
         open_host(page, &host_folder("refused")?, "<quorum-playground id=a>protocol paxos\nrun 1 s</quorum-playground>")?;
         event(page, "a", "error")?;
-        page.server().refuse(&path_of("worker/worker_bg.wasm")?, 0);
+        page.server().refuse(&path_of("page/text-jobs.wasm")?, 0);
         page.wait_until(retry)?;
         page.wait_until("return a.shadowRoot.textContent.includes('simulator could not be loaded')")?;
         page.server().refuse("/element/fetch-once.js", 0);

@@ -48,7 +48,7 @@ fn a_fault_of_the_host_is_reported_and_gives_no_mark() {
         test_has_no_verdict(page)?;
         page.server().restore(&path);
 
-        // The worker's module now runs in the page's thread, and must be loaded anew after its panic.
+        // The worker now runs in the page's thread, and needs a new instance after its panic.
         page.eval(&format!(
             "window.Worker = undefined; window.RealInstance = WebAssembly.Instance; {FAILING_HOST}"
         ))?;

@@ -5,7 +5,7 @@ mod downloads;
 mod interpreter;
 mod parts;
 mod stalls;
-mod tasks;
+pub(crate) mod tasks;
 mod workers;
 
 use crate::element::IDLE_PAGE;

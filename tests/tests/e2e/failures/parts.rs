@@ -67,8 +67,8 @@ fn an_address_that_is_typed_while_the_first_system_loads_is_the_one_that_opens()
         let delay = page.server().delay(&path_of("page/pbft.wasm")?);
         // The page asks for its first part only after it has read the address.
         page.eval(
-            "const { fetchPart } = playgroundLoader;
-             const asked = new Promise(resolve => playgroundLoader.fetchPart = name => (resolve(), fetchPart(name)));
+            "const { fetchFile } = playgroundLoader;
+             const asked = new Promise(resolve => playgroundLoader.fetchFile = name => (resolve(), fetchFile(name)));
              document.querySelector('#run').click();
              return asked.then(() => { location.hash = 'paxos' })",
         )?;

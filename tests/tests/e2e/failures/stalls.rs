@@ -55,7 +55,6 @@ fn stall(
 fn stall_each(name: &str, downloads: &[(&'static str, &str, Option<&str>, Task)]) {
     VISIT.run(name, IDLE_PAGE, |page| {
         page.before_each_load(DOWNLOAD_CLOCK)?;
-        add_clock(page, &path_of("worker/start-worker.js")?)?;
         for (file, address, key, task) in downloads {
             let start = |page: &mut Page| {
                 open(page, address)?;
@@ -94,7 +93,7 @@ fn a_stalled_lesson_script_interpreter_or_worker_is_tried_again() {
             ("course/quorums.md", "?lesson=course/quorums.md", None, OPEN_LESSON),
             ("programs/quickjs.wasm", "#chain", None, OPEN_PROGRAM_LINK),
             ("search/search.js", "#raft", Some("/"), SEARCH_SITE),
-            ("worker/worker_bg.wasm", "#raft@174", Some("m"), MEASURES),
+            ("page/measure-jobs.wasm", "#raft@174", Some("m"), MEASURES),
         ],
     );
 }

@@ -9,12 +9,12 @@ use crate::steps::{
 use anyhow::Result;
 use playground_tests::Page;
 
-pub(super) const ECHO_LAB: &str = "?lesson=course/lab-echo.md";
+pub(crate) const ECHO_LAB: &str = "?lesson=course/lab-echo.md";
 const RECORDING: &[u8] = include_bytes!("../recordings/lost.jsonl");
 const WRITE_AND_READ: &str = "{:process 0, :type :invoke, :f :write, :value 1}\n{:process 0, :type :ok, :f :write, :value 1}\n\
                               {:process 0, :type :invoke, :f :read, :value nil}\n{:process 0, :type :ok, :f :read, :value 1}";
 
-pub(super) struct Task {
+pub(crate) struct Task {
     pub(super) start: fn(&Page) -> Result<()>,
     /// The selector of the element that shows the *Try again* button if the task fails.
     pub(super) panel: &'static str,
@@ -33,14 +33,14 @@ impl Task {
         page.wait_until_with(script, &[self.result.0.into(), self.result.1.into()])
     }
 
-    pub(super) fn run(&self, page: &Page) -> Result<()> {
+    pub(crate) fn run(&self, page: &Page) -> Result<()> {
         (self.start)(page)?;
         self.wait_for_result(page)
     }
 }
 
 /// Loads a correct solution into the editor of [`ECHO_LAB`], and waits until the page has run it.
-pub(super) fn enter_solution(page: &Page) -> Result<()> {
+pub(crate) fn enter_solution(page: &Page) -> Result<()> {
     page.wait_for("[data-lab][data-program]")?;
     let starter_run = page.eval("return location.hash")?;
     choose_file(page, "#program-file", include_bytes!("../../../labs/echo/solution.js"))?;
@@ -54,7 +54,7 @@ pub(super) fn stored_marks(page: &Page) -> Result<String> {
         .to_string())
 }
 
-pub(super) const QUESTIONS: Task = Task {
+pub(crate) const QUESTIONS: Task = Task {
     start: |page| {
         ready(page)?;
         page.key("x")
@@ -63,7 +63,7 @@ pub(super) const QUESTIONS: Task = Task {
     result: (".questions", "Can "),
 };
 
-pub(super) const FIND: Task = Task {
+pub(crate) const FIND: Task = Task {
     start: |page| {
         page.click("#search-tab-find")?;
         fill(page, "#condition", "n2 is leader")?;
@@ -344,7 +344,7 @@ pub(super) const PROGRAM_SCENARIO: Task = Task {
 };
 
 /// Runs a lab's tests on the program in the editor. Call [`enter_solution`] first.
-pub(super) const TEST_LAB: Task = Task {
+pub(crate) const TEST_LAB: Task = Task {
     start: |page| page.click(".program .primary"),
     panel: ".worker-failure",
     result: (".lab-score", "Passed 3 of 3 stages"),

@@ -117,7 +117,7 @@ fn end_a_helper(page: &Page, task: &Task) -> Result<()> {
 fn every_job_of_the_worker_is_ended_by_some_test() {
     let (_, list) = include_str!("../../../../web/src/worker/jobs/mod.rs").split_once("\njobs! {").unwrap();
     let entries =
-        list.lines().take_while(|line| *line != "}").filter_map(|line| line.strip_prefix("        "));
+        list.lines().take_while(|line| *line != "}").filter_map(|line| line.strip_prefix("            "));
     let names = entries
         .filter(|entry| entry.starts_with(char::is_uppercase))
         .filter_map(|entry| entry.split([';', '(', ' ']).next());

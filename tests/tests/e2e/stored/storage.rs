@@ -35,9 +35,10 @@ fn settings_branches_position_and_drafts_come_back() {
         has_the_drafts_of_its_dialogs(page)?;
         has_the_lesson_being_written(page)?;
 
-        // A new tab has only local storage. A first visit would begin with the tour, which has no such button.
+        // A new tab has only local storage.
         page.eval("sessionStorage.clear()")?;
-        page.goto(&page.server().url(""))?;
+        page.goto("about:blank")?;
+        page.goto(&page.server().url("#raft"))?;
         until_expanded(page, "Details", false)?;
         has_the_lesson_being_written(page)
     });

@@ -42,7 +42,7 @@ pub(super) fn challenge_path(dispatcher: &Dispatcher) -> Html {
     }
 }
 
-/// Renders the home page's offer to continue. Renders nothing for a visitor who has not begun the course.
+/// Renders the front page's offer to continue. Renders nothing for a visitor who has not begun the course.
 pub fn welcome_back(follows_challenges: bool, dispatcher: &Dispatcher) -> Html {
     let Some(latest) = store::latest_title() else { return Html::default() };
     let Some(entry) = by_topic().iter().find(|entry| entry.title == latest) else { return Html::default() };

@@ -1,6 +1,5 @@
 //! The choice of one figure, where the room is too small for several.
 
-use crate::state::use_run;
 use playground_engine::view::figure::Figure;
 use playground_scene::stage::compact::main_figure;
 use std::rc::Rc;
@@ -16,8 +15,7 @@ pub(super) struct Choice {
 /// Returns the figure that the user has chosen in this run, or else the first harmful figure, or else the first figure.
 /// Returns `None` unless `has_choice` is true.
 #[hook]
-pub(super) fn use_choice(figures: Rc<Vec<Figure>>, has_choice: bool) -> Option<Choice> {
-    let run_id = use_run().id;
+pub(super) fn use_choice(run_id: u32, figures: Rc<Vec<Figure>>, has_choice: bool) -> Option<Choice> {
     let chosen = use_state(|| None::<(u32, usize)>);
     let count = figures.len();
     has_choice.then(|| {

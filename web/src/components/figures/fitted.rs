@@ -14,7 +14,8 @@ use yew::prelude::*;
 #[component]
 pub fn FittedFigure() -> Html {
     let (run, scene, room) = (use_run(), use_scene(), use_node_ref());
-    let (choice, typical) = (use_choice(run.figures.clone(), run.figures.len() > 1), use_typical_figures());
+    let (choice, typical) =
+        (use_choice(run.id, run.figures.clone(), run.figures.len() > 1), use_typical_figures());
     let index = choice.as_ref().map_or(0, |choice| choice.index);
     let figure = run.figures.get(index);
     let size = use_element_size_with(&room, figure.map(|figure| figure.title.clone()));

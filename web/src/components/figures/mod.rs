@@ -8,7 +8,7 @@ mod typical;
 pub use fitted::FittedFigure;
 pub use typical::use_typical_figures;
 
-use crate::state::{Scene, use_layout, use_run};
+use crate::state::{Scene, Selection, use_layout, use_run};
 use crate::ui::hooks::{use_element_size_with, use_is_settled};
 use crate::ui::{dom, paint};
 use choice::use_choice;
@@ -51,14 +51,56 @@ pub struct FigureListProps {
 /// The figures of any run.
 #[component]
 pub fn FigureList(FigureListProps { figures, scene, label, typical }: &FigureListProps) -> Html {
-    let node = use_node_ref();
-    let layout = use_layout();
     let run = use_run();
-    let is_in_lesson = run.shown_lesson().is_some();
-    // Nodes are selectable only if the figure shows the open run, because the selection refers to that run.
-    let open_scene = Rc::ptr_eq(&run.frame, &scene.frame).then_some(scene);
-    let size = use_element_size_with(&node, (run.id, layout.clone()));
-    let is_measured = use_is_settled((scene.meta.slug, run.scenario.map(|scenario| scenario.id)));
+    let inputs = Inputs {
+        figures: figures.clone(),
+        typical: typical.clone(),
+        label: label.clone(),
+        run_id: run.id,
+        subject: (scene.meta.slug, run.scenario.map(|scenario| scenario.id)),
+        is_in_lesson: run.shown_lesson().is_some(),
+        // The selection refers to the open run.
+        selection: Rc::ptr_eq(&run.frame, &scene.frame).then_some(scene.selection),
+        nicknames: scene.frame.cards().map(|card| card.nickname.clone()).collect(),
+    };
+    html! { <DrawnFigures {inputs} scene={scene.clone()} /> }
+}
+
+/// Everything that the drawn figures depend on. Of a frame they use only the nodes' names, which stay the same throughout a run.
+#[derive(PartialEq)]
+struct Inputs {
+    figures: Rc<Vec<Figure>>,
+    typical: Option<Rc<Vec<Figure>>>,
+    label: AttrValue,
+    run_id: u32,
+    /// The slug of the system, and the id of the scenario.
+    subject: (&'static str, Option<&'static str>),
+    is_in_lesson: bool,
+    /// `None` if the nodes cannot be selected.
+    selection: Option<Selection>,
+    nicknames: Vec<String>,
+}
+
+#[derive(Properties)]
+struct DrawnFiguresProps {
+    inputs: Inputs,
+    scene: Scene,
+}
+
+/// Most steps change no figure, and then cause no layout.
+impl PartialEq for DrawnFiguresProps {
+    fn eq(&self, other: &Self) -> bool {
+        self.inputs == other.inputs
+    }
+}
+
+#[component]
+fn DrawnFigures(DrawnFiguresProps { inputs, scene }: &DrawnFiguresProps) -> Html {
+    let &Inputs { ref figures, ref typical, ref label, run_id, is_in_lesson, .. } = inputs;
+    let (node, layout) = (use_node_ref(), use_layout());
+    let open_scene = inputs.selection.and(Some(scene));
+    let size = use_element_size_with(&node, (run_id, layout.clone()));
+    let is_measured = use_is_settled(inputs.subject);
     let has_choice = figures.len() > 1 && !needs_topology(figures);
     let room = size.map(|(width, height)| {
         let narrow_height = if needs_topology(figures) { STACKED_HEIGHT } else { NARROW_HEIGHT };
@@ -74,7 +116,7 @@ pub fn FigureList(FigureListProps { figures, scene, label, typical }: &FigureLis
         };
         figures::Canvas { width, height, meta: scene.meta, frame: &scene.frame }
     });
-    let choice = use_choice(figures.clone(), has_choice);
+    let choice = use_choice(run_id, figures.clone(), has_choice);
     let fitting = use_memo((size, layout.is_narrow, typical.clone()), |(_, is_narrow, typical)| {
         RefCell::new(Fitting { typical: typical.clone(), is_crowded: *is_narrow, arranged: None })
     });

@@ -1,10 +1,9 @@
 //! The parts that tours and lessons share: their buttons, and the way back to a lesson.
 
-use crate::components::course::welcome_back;
 use crate::playback::lesson::Mode;
 use crate::state::{
     Action, DialogKind, Dispatcher, GuideAction, LayoutAction, LessonAction, RunState, use_dispatcher,
-    use_layout, use_query, use_run,
+    use_query, use_run,
 };
 use yew::prelude::*;
 
@@ -52,15 +51,10 @@ pub(super) fn previous_button(label: &'static str, run: &RunState, dispatcher: &
     }
 }
 
-/// Renders a button that returns to the lesson or the lab that the student has left. On the home page, offers to continue the course.
+/// Renders a button that returns to the lesson or the lab that the student has left.
 #[component]
 pub(super) fn LessonReturn() -> Html {
     let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
-    let layout = use_layout();
-    // Reading the progress at each step of the run would be slow.
-    let welcome = use_memo(layout.is_home && run.id == 0, |&is_home| {
-        is_home.then(|| welcome_back(layout.follows_challenges, &dispatcher))
-    });
     let (lesson, kind, place, action) = match (&run.lesson, &run.lab) {
         (Some(state), _) if state.mode == Mode::Away => {
             (&state.lesson, "lesson", format!("at page {}", state.progress.page + 1), LessonAction::Return)
@@ -68,7 +62,6 @@ pub(super) fn LessonReturn() -> Html {
         (_, Some(state)) if state.is_away => {
             (&state.lesson, "lab", "with your code".into(), LessonAction::OpenLab)
         }
-        (None, None) => return (*welcome).clone().unwrap_or_default(),
         _ => return Html::default(),
     };
     html! {

@@ -4,13 +4,11 @@ use super::related::systems_of_lesson;
 use crate::components::controls::ScenarioList;
 use crate::components::prose::lesson_line;
 use crate::components::site_header::SiteHeader;
-use crate::protocols::Listing;
 use crate::state::{
     Action, DialogKind, GuideAction, LayoutAction, LessonAction, PresentAction, SidePanel, Tool,
     use_dispatcher, use_layout, use_query, use_run,
 };
 use crate::ui::{Menu, menu_item};
-use playground_scene::words::counted;
 use yew::prelude::*;
 
 /// The label of a button, a line on what it does, and its action.
@@ -32,7 +30,6 @@ pub(super) fn Header() -> Html {
     let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
     let (is_tour, is_lesson) = (run.tour.is_some(), run.shown_lesson().is_some());
     let layout = use_layout();
-    let is_home = layout.is_home && is_tour && run.id == 0;
     let item = |(label, detail, action): Item| menu_item(label, detail, dispatcher.callback(action));
     let guide_item = |label, action: Action| menu_item(label, "", dispatcher.callback(action));
     let tools = html! {
@@ -68,11 +65,10 @@ pub(super) fn Header() -> Html {
     };
     let open = |dialog| dispatcher.callback(LayoutAction::OpenDialog(dialog));
     let buttons = vec![("Share", open(DialogKind::Share)), ("Help", open(DialogKind::Help))];
-    let tagline = is_tour.then(|| format!(" {} and a course", counted(Listing::system_count(), "system")));
     let on_present = run.can_present.then(|| dispatcher.callback::<MouseEvent>(PresentAction::Start));
     let has_panel = !is_tour && !is_lesson && run.shown_lab().is_none() && !layout.is_narrow && !query.embed;
     let details = has_panel.then(|| html! { <DetailsButton /> });
-    html! { <SiteHeader {details} {is_home} {tagline} {on_present} tools={Some(tools)} {buttons} is_frame={query.embed}><Title /></SiteHeader> }
+    html! { <SiteHeader {details} {on_present} tools={Some(tools)} {buttons} is_frame={query.embed}><Title /></SiteHeader> }
 }
 
 /// The button that opens the side panel, and closes whatever the panel shows.

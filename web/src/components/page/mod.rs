@@ -10,6 +10,7 @@ mod course;
 mod dialogs;
 mod figure;
 mod footer;
+mod front;
 mod guide;
 mod header;
 mod lab;
@@ -25,12 +26,13 @@ mod tour;
 use super::keyboard::{use_keyboard_shortcuts, use_search_shortcut};
 use super::recording::RecordingPage;
 use crate::components::lazy::Lazy;
-use crate::navigation::Index;
-use crate::state::{is_compact, use_dispatcher, use_layout, use_query, use_run};
+use crate::navigation::{self, Index};
+use crate::state::{DialogKind, is_compact, use_dispatcher, use_layout, use_query, use_run};
 use compact::{CompactFigure, TitleRow};
 use dialogs::Dialogs;
 use figure::Figure;
 use footer::Footer;
+use front::FrontPage;
 use header::Header;
 use lab::LabPage;
 use lesson::{LessonCard, LoadingPage};
@@ -49,9 +51,21 @@ pub fn Page() -> Html {
     let page = match layout.course {
         Some(Index::Exercise) if query.embed => course::exercise_frame(),
         Some(view) => course::course_page(view, layout.is_narrow, &dispatcher),
-        None => html! { <RunPage /> },
+        None => html! { <FrontOrRunPage /> },
     };
     html! { <RecordingPage notices={html! { <NoticeList /> }}>{ page }</RecordingPage> }
+}
+
+/// The front page stays behind the catalogue, and gives way to a lesson that is being opened and to the editor.
+#[component]
+fn FrontOrRunPage() -> Html {
+    let (run, layout) = (use_run(), use_layout());
+    let is_addressed = || navigation::front::is_in_address() || layout.dialog == Some(DialogKind::Catalogue);
+    if run.is_front() && run.lesson_loading.is_none() && is_addressed() {
+        html! { <FrontPage /> }
+    } else {
+        html! { <RunPage /> }
+    }
 }
 
 /// The header, the picture and the playback controls, with a lesson's text or the side panel beside them.

@@ -4,10 +4,9 @@ use super::input::{Input, selected_subject};
 use crate::state::{Placement, Scene};
 use crate::ui::dom;
 use playground_engine::id::{MessageId, NodeId};
-use playground_engine::view::{CutLink, Frame};
+use playground_engine::view::Frame;
 use playground_scene::topology::{Attention, Drawing, FONT, Fences, Geometry, Roster, unfolded};
 use std::rc::Rc;
-use std::sync::Arc;
 use web_sys::Element;
 
 /// The nodes stay where they are until the stage's height grows by more than this factor.
@@ -77,13 +76,8 @@ impl GeometryCache {
         size: (f64, f64),
         fixed_zoom: Option<f64>,
     ) -> Rc<Geometry> {
-        let inputs = GeometryInputs {
-            roster: Roster::of(frame, *topology_place),
-            placement,
-            size,
-            fixed_zoom,
-            cuts: frame.cuts.clone(),
-        };
+        let inputs =
+            GeometryInputs { roster: Roster::of(frame, *topology_place), placement, size, fixed_zoom };
         if let Some((_, geometry)) = self.last.as_ref().filter(|(last, _)| *last == inputs) {
             return geometry.clone();
         }
@@ -117,7 +111,6 @@ struct GeometryInputs {
     placement: Placement,
     size: (f64, f64),
     fixed_zoom: Option<f64>,
-    cuts: Arc<[CutLink]>,
 }
 
 /// The size of the stage in drawing units, and that of the page in CSS pixels, when the nodes were last placed.

@@ -16,7 +16,7 @@ pub(super) use animation::children;
 pub use focus::{focus_next_link, focus_node, focus_toolbar, focused_subject};
 pub use input::selection_of;
 pub use playground_scene::topology::heal_command;
-pub use still::StillStage;
+pub use still::{ScaledStage, StillStage};
 
 use super::narration::Announcer;
 use crate::playback::PaintGuard;

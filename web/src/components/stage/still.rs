@@ -7,7 +7,7 @@ use super::use_animation;
 use crate::state::{Scene, use_settings};
 use crate::ui::hooks::use_element_size;
 use playground_engine::id::NodeId;
-use playground_scene::topology::{describe, describe_node, draw_halos};
+use playground_scene::topology::{Geometry, Placement, describe, describe_node, draw_halos};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -46,4 +46,25 @@ pub fn StillStage(StillStageProps { scene, marked }: &StillStageProps) -> Html {
             </div>
         </div>
     }
+}
+
+/// Properties of [`ScaledStage`].
+#[derive(Properties, PartialEq)]
+pub struct ScaledStageProps {
+    /// The frame to draw. The run's nodes must stay the same.
+    pub scene: Scene,
+    /// The width and height for which the nodes are placed.
+    pub size: (f64, f64),
+}
+
+/// The nodes, links and messages, laid out for a fixed size. It needs no measurement, so its first render has the picture.
+#[component]
+pub fn ScaledStage(ScaledStageProps { scene, size }: &ScaledStageProps) -> Html {
+    let root = use_node_ref();
+    let geometry =
+        use_memo(*size, |&(w, h)| Geometry::of(&scene.frame, scene.topology_place, Placement::Ring, w, h));
+    let mut input = Input::default();
+    let drawing = use_mut_ref(DrawingCache::default).borrow_mut().drawing(scene, geometry, &mut input);
+    use_animation(&root, scene, Some(drawing.clone()));
+    html! { <div ref={root}>{ draw_figure(&view(scene, &drawing, &input), None, None) }</div> }
 }

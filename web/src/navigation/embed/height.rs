@@ -3,7 +3,7 @@
 //! The layout fills whatever frame it has, so its own height only repeats the frame's. The height asked for is therefore the sum
 //! of the parts that do not stretch, plus a preferred height for each part that does. Only a tour's figures that do not fit get more.
 //!
-//! The height of a run depends only on the frame's width and query, so that `quorum-playground.js` can reserve that height.
+//! The height of a run depends only on the frame's width and query, so that the element can reserve that height.
 
 use crate::navigation::location;
 use crate::navigation::query::{Controls, PanelName, Query};

@@ -22,7 +22,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, Window};
 use yew::Callback;
 
-/// The `name` that `static/element/quorum-playground.js` gives its frames.
+/// The `name` that `static/element-script/connection.js` gives its frames.
 const ELEMENT_FRAME_NAME: &str = "quorum-playground-element";
 
 /// Reports state and height to the host, each only when it has changed.

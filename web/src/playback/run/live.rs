@@ -2,7 +2,7 @@
 
 use super::Run;
 use playground_course::address::Mode;
-use playground_course::live::{self, Cause, CauseFinder};
+use playground_course::live::{self, CauseFinder, Narration, front};
 use playground_engine::entry::{Entry, OpenError};
 use playground_engine::recipe::Recipe;
 use playground_engine::time::Time;
@@ -19,22 +19,13 @@ pub struct Live {
     pub waits_for_user: bool,
     /// Whether the figures show the notation that is hidden at first, such as watermarks and digests.
     pub shows_notation: bool,
+    /// Whether this is the cluster of the front page, whose address is that of the site.
+    pub is_front: bool,
     /// What the page says about the run's frame.
     pub narration: Rc<Narration>,
     /// The time for which the next frame is built; `None` for the time of its step.
     pub(super) time: Option<Time>,
     finder: CauseFinder,
-}
-
-/// What the page says about one frame of a live cluster.
-#[derive(Default)]
-pub struct Narration {
-    /// The state at the frame's time in a sentence, which is the conclusion of the main figure. May be empty.
-    pub present: String,
-    /// Whether that sentence reports a violation or lost data.
-    pub is_harmful: bool,
-    /// The steps that have led here, the latest first.
-    pub causes: Vec<Cause>,
 }
 
 impl Run {
@@ -53,6 +44,26 @@ impl Run {
         Ok(run)
     }
 
+    /// Opens the cluster of the front page, at `elapsed_ms` of its recording.
+    ///
+    /// # Errors
+    /// See [`front::open`].
+    pub fn front(entry: &'static Entry, elapsed_ms: u32, is_paused: bool) -> Result<Self, OpenError> {
+        let playback = front::open(entry, elapsed_ms)?;
+        let (time, commands) = (playback.now(), playback.session.recipe().commands.len());
+        let mut run =
+            Self::new(entry, None, playback.session, None, commands).into_live(Some(time), is_paused);
+        if let Some(live) = &mut run.live {
+            live.is_front = true;
+        }
+        Ok(run)
+    }
+
+    /// Returns whether the run is the cluster of the front page.
+    pub fn is_front(&self) -> bool {
+        self.live.as_ref().is_some_and(|live| live.is_front)
+    }
+
     /// Makes this run a live cluster, which plays by the clock and never stops by itself while an event is pending.
     #[must_use]
     pub fn into_live(self, time: Option<Time>, is_paused: bool) -> Self {
@@ -63,6 +74,7 @@ impl Run {
             is_paused,
             waits_for_user: false,
             shows_notation: false,
+            is_front: false,
             narration,
             time,
             finder,
@@ -121,11 +133,7 @@ impl Run {
         if let Some(tour) = self.entry.meta.tour.filter(|_| !live.shows_notation) {
             tour.hide_fine_notation(figures, Rc::make_mut(&mut self.frame));
         }
-        let main =
-            figures.first_mut().map(|figure| (std::mem::take(&mut figure.conclusion), figure.is_harmful));
-        let (present, is_harmful) =
-            main.unwrap_or_else(|| (self.frame.annotations.conclusion.clone(), false));
-        let causes = live.finder.causes(&mut self.session.borrow_mut());
-        live.narration = Rc::new(Narration { present, is_harmful, causes });
+        let session = &mut self.session.borrow_mut();
+        live.narration = Rc::new(Narration::of(session, &mut live.finder, &self.frame, figures));
     }
 }

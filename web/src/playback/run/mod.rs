@@ -6,13 +6,13 @@ mod restoration;
 mod stops;
 mod window;
 
-pub use live::{Live, Narration};
 pub use window::{TimeWindow, Zoom};
 
 use super::throttle::RenderThrottle;
 use super::{Seek, SharedSession};
 use crate::protocols;
 use crate::ui::dom;
+use live::Live;
 use playground_engine::action::Command;
 use playground_engine::entry::{Entry, OpenError};
 use playground_engine::recipe::{LENGTH_MAX, LINK_CHARS_MAX, Recipe};

@@ -20,8 +20,9 @@ use crate::playback::lesson::{LabState, LessonState, Mode};
 use crate::playback::presentation::PresentationView;
 use crate::playback::speed::Speed;
 use crate::playback::tour::TourView;
-use crate::playback::{Narration, Painter, Seek, SharedSession, StepRange, TimeWindow};
+use crate::playback::{Painter, Seek, SharedSession, StepRange, TimeWindow};
 use playground_course::address;
+use playground_course::live::Narration;
 use playground_engine::entry::Entry;
 use playground_engine::recipe::Recipe;
 use playground_engine::scenario::Scenario;
@@ -120,6 +121,8 @@ pub struct LiveView {
     pub waits_for_user: bool,
     /// Whether the figures show the notation that is hidden at first, such as watermarks and digests.
     pub shows_notation: bool,
+    /// Whether this is the cluster of the front page.
+    pub is_front: bool,
     /// What the page says about the frame.
     pub narration: Rc<Narration>,
 }
@@ -141,6 +144,11 @@ impl RunState {
     /// Returns whether the run is a live cluster.
     pub fn is_live(&self) -> bool {
         self.live.is_some()
+    }
+
+    /// Returns whether the run is the cluster of the front page.
+    pub fn is_front(&self) -> bool {
+        self.live.as_ref().is_some_and(|live| live.is_front)
     }
 
     /// Returns the JavaScript program that this run executes; `None` for a protocol written in Rust.
@@ -219,6 +227,7 @@ impl RunState {
                 factor: player.live_factor(),
                 waits_for_user: live.waits_for_user,
                 shows_notation: live.shows_notation,
+                is_front: live.is_front,
                 narration: live.narration.clone(),
             }),
             playing: player.is_playing(),

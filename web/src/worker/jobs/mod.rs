@@ -1,4 +1,6 @@
 //! Everything that the worker can do. A *task* runs in slices, and can be paused. A *call* is answered in one go.
+//!
+//! Jobs that share much code form one [part](crate::parts), which `web/site` makes a split point.
 
 pub mod diagram;
 pub mod history;
@@ -43,8 +45,22 @@ use playground_export::{Exported, Format, export_exercise};
 use playground_program::trace::{TestFailure, Trace};
 use playground_service::Task;
 use playground_service::questions::{self, Question};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
 
-/// Implements [`Job`] for each task, declares a job for each call, and generates [`start`].
+/// The part of the jobs that may use a model checker of a protocol in Rust.
+pub(super) const SEARCH_PART: &str = "search_jobs";
+
+/// Starts the job with this name, for this encoded request. A task is returned, and a call is answered at once.
+/// A call passes its encoded progress to the last argument.
+type Start = fn(&str, &[u8], &mut Cache, &dyn Fn(Vec<u8>)) -> Result<Started, String>;
+
+thread_local! {
+    /// The function that starts the jobs of each part that has loaded, by the part's name.
+    static STARTS: RefCell<BTreeMap<&'static str, Start>> = const { RefCell::new(BTreeMap::new()) };
+}
+
+/// Implements [`Job`] for each task, declares a job for each call, and defines the function of each [part](crate::parts).
 ///
 /// After `then` comes the method that gives a finished task more work. A call is `Name(Request) -> Report, Progress = function`.
 macro_rules! jobs {
@@ -56,115 +72,180 @@ macro_rules! jobs {
             type Report = <Self as Task>::Report;
         })*
     };
-    (
-        tasks { $($task:ident;)* }
-        parallel tasks { $($parallel:ident $(then $extend:path)?;)* }
-        calls { $($(#[$doc:meta])+ $call:ident($request:ty) -> $report:ty, $progress:ty = $answer:expr;)* }
-    ) => {
-        jobs!(@tasks $($task)* $($parallel)*);
-        $($(#[$doc])+ pub struct $call;
-        impl Job for $call {
-            const NAME: &'static str = stringify!($call);
-            type Request = $request;
-            type Progress = $progress;
-            type Report = $report;
-        })*
+    ($($part:ident {
+        $(tasks { $($task:ident;)+ })?
+        $(parallel tasks { $($parallel:ident $(then $extend:path)?;)+ })?
+        $(calls { $($(#[$doc:meta])+ $call:ident($request:ty) -> $report:ty, $progress:ty = $answer:expr;)+ })?
+    })*) => {
+        $(
+            jobs!(@tasks $($($task)+)? $($($parallel)+)?);
+            $($($(#[$doc])+ pub struct $call;
+            impl Job for $call {
+                const NAME: &'static str = stringify!($call);
+                type Request = $request;
+                type Progress = $progress;
+                type Report = $report;
+            })+)?
 
-        /// Starts the job `name`. An incremental job is returned as a task; a one-shot job runs to completion here,
-        /// and passes its serialised progress to `on_progress`.
-        pub(super) fn start(name: &str, request: &[u8], cache: &mut Cache, on_progress: &dyn Fn(Vec<u8>)) -> Result<Started, String> {
+            /// Registers the jobs of this part.
+            pub fn $part() {
+                let start: Start = |name, request, _cache, _on_progress| match name {
+                    $($(stringify!($task) => any_task::serial::<$task>(request).map(Started::Task),)+)?
+                    $($(stringify!($parallel) => {
+                        any_task::parallel::<$parallel>(request, None $(.or(Some($extend as fn(&mut $parallel))))?).map(Started::Task)
+                    })+)?
+                    $($(stringify!($call) => answer_call::<$call>(request, _cache, _on_progress, $answer),)+)?
+                    _ => Err(UNREADABLE.into()),
+                };
+                STARTS.with_borrow_mut(|starts| starts.insert(stringify!($part), start));
+            }
+        )*
+
+        /// Returns the name of the part that has the job `name`.
+        pub(super) fn part_of(name: &str) -> Option<&'static str> {
             match name {
-                $(stringify!($task) => any_task::serial::<$task>(request).map(Started::Task),)*
-                $(stringify!($parallel) => {
-                    any_task::parallel::<$parallel>(request, None $(.or(Some($extend as fn(&mut $parallel))))?).map(Started::Task)
-                })*
-                $(stringify!($call) => answer_call::<$call>(request, cache, on_progress, $answer),)*
-                _ => Err(format!("the worker has no job “{name}”")),
+                $($($(| stringify!($task))+)? $($(| stringify!($parallel))+)? $($(| stringify!($call))+)? => Some(stringify!($part)),)*
+                _ => None,
             }
         }
     };
 }
 
 jobs! {
-    tasks {
-        CheckHistory;
-        CheckImport;
-        CheckProtection;
-        CompareProtocols;
-        Explore;
-        Export;
-        ExportSlides;
-        Grading;
-        OpenRecording;
-        Shorten;
-        SweepVariants;
+    export_jobs {
+        tasks {
+            Export;
+            ExportSlides;
+        }
+        calls {
+            /// Writes the picture of an exercise as a file.
+            ExportExercise((Kind, String, Evidence, Format)) -> Result<Exported, playground_export::Error>, () =
+                |(kind, text, evidence, format), _| Ok(export_exercise(kind, &text, &evidence, format));
+        }
     }
-    parallel tasks {
-        Find then Find::find_another;
-        MeasureCurve;
-        TestLab;
-        TestModule;
-        TestProgram;
+    grading_jobs {
+        tasks {
+            Grading;
+        }
     }
-    calls {
-        /// Answers an exercise that needs a long search.
-        AnswerExercise((Kind, String)) -> Vec<Row>, () =
-            |(kind, text), _| Ok(Exercise::read(kind, &text).map_err(|error| error.to_string())?.rows());
-        /// Checks a lesson as [`CheckVariant`] does. The report also has its students' copy without and with help, or why not.
-        CheckDraft(String) -> (Checked, Result<[String; 2], String>), (usize, usize) = |markdown, call| {
-            let checked = lesson::check(protocols::catalogue(), &markdown, &mut |own| (call.on_progress)((own.done, own.total)));
-            let copy = |help| checked.handout(&markdown, help).map_err(|error| error.to_string());
-            let handout = copy(lesson::Help::Dropped).and_then(|plain| Ok([plain, copy(lesson::Help::Kept)?]));
-            Ok((checked, handout))
-        };
-        /// Returns the students' copy of a lesson's Markdown.
-        MakeHandout(String) -> String, () = |markdown, _| {
-            lesson::check(protocols::catalogue(), &markdown, &mut |_| ()).handout(&markdown, lesson::Help::Dropped).map_err(|error| error.to_string())
-        };
-        /// Checks a student's variant of a lesson, or of homework derived from the lesson. The error says why the homework cannot be
-        /// derived. The progress is the number of blocks played, and their total.
-        CheckVariant(variant::VariantRequest) -> Result<variant::VariantReport, String>, (usize, usize) =
-            |request, call| Ok(variant::check(request, call.on_progress));
-        /// Returns completions for a partly typed condition. The request is the run's link, its node aliases and the text typed so far.
-        CompleteCondition((String, Aliases, String)) -> Vec<Completion>, () = |(link, aliases, text), _| {
-            let session = session_of(&link)?;
-            Ok(Completer::new(&session, &aliases).complete(&session, &text))
-        };
-        /// Draws a time span of a run as a space-time diagram.
-        DrawDiagram((String, Viewport)) -> DiagramDrawing, () =
-            |(link, look), call| diagram::draw(&mut call.cache.diagram, &link, look);
-        /// Writes the picture of an exercise as a file.
-        ExportExercise((Kind, String, Evidence, Format)) -> Result<Exported, playground_export::Error>, () =
-            |(kind, text, evidence, format), _| Ok(export_exercise(kind, &text, &evidence, format));
-        /// Writes the history of a run: as JSON lines if the flag is set, or else as EDN.
-        ExportHistory((String, bool)) -> history::Exported, () = |(link, as_json), _| history::export(&link, as_json);
-        /// Finds the first step at which a goal holds. The report is that step, or why the goal cannot be checked.
-        FindGoal(text::Goal) -> Result<Option<u64>, String>, () = |goal, _| Ok(text::reach(&goal));
-        /// Returns whether a file that starts with these bytes is a recording. This runs in the worker because the page cannot decompress one.
-        IsRecording(Vec<u8>) -> bool, () = |start, _| Ok(playground_recording::file::is_recording(&start));
-        /// Tells whether a run's protocol has interchangeable nodes.
-        IsSymmetric(String) -> bool, () = |link, _| recipe_of(&link).map(|(entry, recipe)| entry.is_symmetric(&recipe));
-        /// Lists the predefined search questions for the system of the run with the given link.
-        ListQuestions(String) -> Vec<Question>, () =
-            |link, _| questions::list(recipe_of(&link)?.0).map_err(|error| error.to_string());
-        /// Measures a run up to its last step. The number is the step after which its messages are also counted.
-        Measure((String, u64)) -> measure::RunMeasures, () = |(link, since), _| measure::run(&link, since);
-        /// Loads a program, and plays a run with it.
-        PlayProgram(program::Edit) -> Result<program::Replayed, playground_program::ProgramError>, () = |edit, _| program::play(edit);
-        /// Plays the scenario with a slug and an id. The report is its fragment.
-        PlayScenario((String, String)) -> String, () = |(slug, id), _| program::scenario(&slug, &id);
-        /// Plays a schedule of transactions from an empty run.
-        PlaySchedule((Recipe, String)) -> Result<text::Played, String>, () = |(start, text), _| Ok(schedule::play(start, &text));
-        /// Plays a run text or an address. The progress is a step, and the address of the run up to there.
-        PlayText(String) -> Result<text::Played, TextError>, (u64, String) =
-            |text, call| Ok(text::play(&text, call.on_progress));
-        /// Traces a program's run for the debugger. The request is the recipe, the last step to trace,
-        /// and the failure that a lab test has found in the run, if any.
-        TraceRun((Recipe, u64, Option<TestFailure>)) -> (Recipe, Trace), () =
-            |(recipe, until, failure), _| program::trace(recipe, until, failure);
-        /// Writes the run with an address in the run language.
-        WriteRun(String) -> String, () = |address, _| text::write(&address);
+    history_jobs {
+        tasks {
+            CheckHistory;
+            CheckImport;
+        }
+        calls {
+            /// Answers an exercise that needs a long search.
+            AnswerExercise((Kind, String)) -> Vec<Row>, () =
+                |(kind, text), _| Ok(Exercise::read(kind, &text).map_err(|error| error.to_string())?.rows());
+            /// Writes the history of a run: as JSON lines if the flag is set, or else as EDN.
+            ExportHistory((String, bool)) -> history::Exported, () = |(link, as_json), _| history::export(&link, as_json);
+            /// Returns whether a file that starts with these bytes is a recording. This runs in the worker because the page cannot decompress one.
+            IsRecording(Vec<u8>) -> bool, () = |start, _| Ok(playground_recording::file::is_recording(&start));
+        }
     }
+    lesson_jobs {
+        calls {
+            /// Checks a lesson as [`CheckVariant`] does. The report also has its students' copy without and with help, or why not.
+            CheckDraft(String) -> (Checked, Result<[String; 2], String>), (usize, usize) = |markdown, call| {
+                let checked = lesson::check(protocols::catalogue(), &markdown, &mut |own| (call.on_progress)((own.done, own.total)));
+                let copy = |help| checked.handout(&markdown, help).map_err(|error| error.to_string());
+                let handout = copy(lesson::Help::Dropped).and_then(|plain| Ok([plain, copy(lesson::Help::Kept)?]));
+                Ok((checked, handout))
+            };
+            /// Checks a student's variant of a lesson, or of homework derived from the lesson. The error says why the homework cannot be
+            /// derived. The progress is the number of blocks played, and their total.
+            CheckVariant(variant::VariantRequest) -> Result<variant::VariantReport, String>, (usize, usize) =
+                |request, call| Ok(variant::check(request, call.on_progress));
+            /// Returns the students' copy of a lesson's Markdown.
+            MakeHandout(String) -> String, () = |markdown, _| {
+                lesson::check(protocols::catalogue(), &markdown, &mut |_| ()).handout(&markdown, lesson::Help::Dropped).map_err(|error| error.to_string())
+            };
+        }
+    }
+    measure_jobs {
+        tasks {
+            CompareProtocols;
+            SweepVariants;
+        }
+        calls {
+            /// Draws a time span of a run as a space-time diagram.
+            DrawDiagram((String, Viewport)) -> DiagramDrawing, () =
+                |(link, look), call| diagram::draw(&mut call.cache.diagram, &link, look);
+            /// Measures a run up to its last step. The number is the step after which its messages are also counted.
+            Measure((String, u64)) -> measure::RunMeasures, () = |(link, since), _| measure::run(&link, since);
+        }
+    }
+    program_jobs {
+        parallel tasks {
+            TestLab;
+            TestProgram;
+        }
+        calls {
+            /// Loads a program, and plays a run with it.
+            PlayProgram(program::Edit) -> Result<program::Replayed, playground_program::ProgramError>, () = |edit, _| program::play(edit);
+            /// Plays the scenario with a slug and an id. The report is its fragment.
+            PlayScenario((String, String)) -> String, () = |(slug, id), _| program::scenario(&slug, &id);
+            /// Traces a program's run for the debugger. The request is the recipe, the last step to trace,
+            /// and the failure that a lab test has found in the run, if any.
+            TraceRun((Recipe, u64, Option<TestFailure>)) -> (Recipe, Trace), () =
+                |(recipe, until, failure), _| program::trace(recipe, until, failure);
+        }
+    }
+    recording_jobs {
+        tasks {
+            OpenRecording;
+        }
+        parallel tasks {
+            TestModule;
+        }
+    }
+    search_jobs {
+        tasks {
+            CheckProtection;
+            Explore;
+            Shorten;
+        }
+        parallel tasks {
+            Find then Find::find_another;
+            MeasureCurve;
+        }
+        calls {
+            /// Returns completions for a partly typed condition. The request is the run's link, its node aliases and the text typed so far.
+            CompleteCondition((String, Aliases, String)) -> Vec<Completion>, () = |(link, aliases, text), _| {
+                let session = session_of(&link)?;
+                Ok(Completer::new(&session, &aliases).complete(&session, &text))
+            };
+            /// Tells whether a run's protocol has interchangeable nodes.
+            IsSymmetric(String) -> bool, () = |link, _| recipe_of(&link).map(|(entry, recipe)| entry.is_symmetric(&recipe));
+            /// Lists the predefined search questions for the system of the run with the given link.
+            ListQuestions(String) -> Vec<Question>, () =
+                |link, _| questions::list(recipe_of(&link)?.0).map_err(|error| error.to_string());
+        }
+    }
+    text_jobs {
+        calls {
+            /// Finds the first step at which a goal holds. The report is that step, or why the goal cannot be checked.
+            FindGoal(text::Goal) -> Result<Option<u64>, String>, () = |goal, _| Ok(text::reach(&goal));
+            /// Plays a schedule of transactions from an empty run.
+            PlaySchedule((Recipe, String)) -> Result<text::Played, String>, () = |(start, text), _| Ok(schedule::play(start, &text));
+            /// Plays a run text or an address. The progress is a step, and the address of the run up to there.
+            PlayText(String) -> Result<text::Played, TextError>, (u64, String) =
+                |text, call| Ok(text::play(&text, call.on_progress));
+            /// Writes the run with an address in the run language.
+            WriteRun(String) -> String, () = |address, _| text::write(&address);
+        }
+    }
+}
+
+/// Starts the job `name`, whose part must have loaded.
+pub(super) fn start(
+    name: &str,
+    request: &[u8],
+    cache: &mut Cache,
+    on_progress: &dyn Fn(Vec<u8>),
+) -> Result<Started, String> {
+    let start = part_of(name).and_then(|part| STARTS.with_borrow(|starts| starts.get(part).copied()));
+    start.ok_or(UNREADABLE)?(name, request, cache, on_progress)
 }
 
 /// What calls keep from one request to the next.

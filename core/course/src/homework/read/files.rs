@@ -8,7 +8,7 @@ use crate::homework::label::label;
 use crate::homework::list::{AnswerList, Gradebook, Platform, Student, Submission};
 use crate::homework::{FILE_BYTES_MAX, File, links};
 use crate::lesson::StudentId;
-use playground_engine::entry::Entry;
+use playground_engine::entry::SystemName;
 use playground_engine::text::decode;
 use std::collections::HashMap;
 
@@ -23,12 +23,12 @@ const EXTENSIONS: &str = "txt text md markdown rtf htm html xhtml mht mhtml xml 
                           zip 7z rar tar gz tgz bz2 xz";
 
 /// Returns the submissions, numbered in the order of the files' names.
-pub(super) fn answers(entries: &[Entry], files: &[File]) -> AnswerList {
+pub(super) fn answers(systems: &[SystemName], files: &[File]) -> AnswerList {
     let has_link = |file: &File| {
         file.bytes.len() <= FILE_BYTES_MAX
-            && decode(&file.bytes).is_ok_and(|text| !links::find(entries, &text).is_empty())
+            && decode(&file.bytes).is_ok_and(|text| !links::find(systems, &text).is_empty())
     };
-    by_owner(files, |path| path, has_link, |file, submission| add_file(entries, file, submission))
+    by_owner(files, |path| path, has_link, |file, submission| add_file(systems, file, submission))
 }
 
 /// Like [`answers`], but keeps the files themselves.
@@ -139,7 +139,7 @@ fn shared_folder<'a>(files: &[&'a File]) -> &'a str {
     folders.find(|folder| last.name.starts_with(folder)).unwrap_or_default()
 }
 
-fn add_file(entries: &[Entry], file: &File, submission: &mut Submission) {
+fn add_file(systems: &[SystemName], file: &File, submission: &mut Submission) {
     let text = if file.bytes.len() > FILE_BYTES_MAX {
         Err(format!("is larger than {} MiB", FILE_BYTES_MAX >> 20))
     } else if submission.searched_bytes + file.bytes.len() > SEARCHED_BYTES_MAX {
@@ -151,7 +151,7 @@ fn add_file(entries: &[Entry], file: &File, submission: &mut Submission) {
     match text {
         Ok(text) => {
             submission.searched_bytes += file.bytes.len();
-            let found = links::find(entries, &text.replace("\r\n", "\n"));
+            let found = links::find(systems, &text.replace("\r\n", "\n"));
             // Moodle's and Canvas's archives hold only what students handed in.
             let is_in_own_folder = submission.account.is_none() && !name.contains(&submission.student.name);
             if is_in_own_folder && suggests_teacher(&name) && !found.is_empty() {

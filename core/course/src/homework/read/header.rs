@@ -5,21 +5,21 @@ use super::shapes::Shape;
 use super::table::{COLUMNS_MAX, HEADER_ROWS_MAX, Row};
 use crate::homework::links::{self, text_before_link};
 use csv::StringRecord;
-use playground_engine::entry::Entry;
+use playground_engine::entry::SystemName;
 
 /// Returns the header, if it is among the first [`HEADER_ROWS_MAX`] rows.
-pub(super) fn find<'a>(entries: &[Entry], rows: &'a [Row]) -> Option<&'a Row> {
-    let known = by_words(entries, rows);
+pub(super) fn find<'a>(systems: &[SystemName], rows: &'a [Row]) -> Option<&'a Row> {
+    let known = by_words(systems, rows);
     // One known word can also be a student's answer or role.
     known.filter(|row| known_headings(&row.cells) > 1).or_else(|| by_shape(rows)).or(known)
 }
 
 /// Returns the row with the most known headings, if any has one.
-fn by_words<'a>(entries: &[Entry], rows: &'a [Row]) -> Option<&'a Row> {
+fn by_words<'a>(systems: &[SystemName], rows: &'a [Row]) -> Option<&'a Row> {
     let (mut header, mut most, mut is_below_link) = (None, 0, false);
     for row in rows.iter().take(HEADER_ROWS_MAX) {
         let count = known_headings(&row.cells);
-        let has_link = row.cells.iter().any(|cell| !links::find(entries, cell).is_empty());
+        let has_link = row.cells.iter().any(|cell| !links::find(systems, cell).is_empty());
         // A title or a form's heading can hold the question's link, but a single known word can also be part of an answer.
         let may_be_answer = is_below_link || has_link && known_headings(row.cells.get(0)) == 0;
         let has_address = row.cells.iter().any(|cell| Shape::of(cell) == Shape::Email);

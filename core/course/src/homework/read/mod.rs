@@ -24,7 +24,7 @@ use super::label::label;
 use super::list::AnswerList;
 use super::{FILE_BYTES_MAX, ROW_LINKS_MAX};
 use archive::Archive;
-use playground_engine::entry::Entry;
+use playground_engine::entry::SystemName;
 use sheet::Sheet;
 use std::borrow::Cow;
 use table::Table;
@@ -35,9 +35,13 @@ enum Content<'a> {
     Files(Cow<'a, [File]>),
 }
 
-/// Reads the answers and the roster. The protocols in `entries` tell a scenario's address from other text.
+/// Reads the answers and the roster. The names in `systems` tell a scenario's address from other text.
 /// If `uses_link_ids`, a row without an id takes the id in its links.
-pub(super) fn read(entries: &[Entry], input: &Input, uses_link_ids: bool) -> Result<AnswerList, Refusal> {
+pub(super) fn read(
+    systems: &[SystemName],
+    input: &Input,
+    uses_link_ids: bool,
+) -> Result<AnswerList, Refusal> {
     let named = |why: String| format!("“{}” {why}", input.answers.name());
     let content = match &input.answers {
         Source::File(file) => open(&file.bytes),
@@ -45,7 +49,7 @@ pub(super) fn read(entries: &[Entry], input: &Input, uses_link_ids: bool) -> Res
     };
     let mut list = match content.map_err(named)? {
         Content::Table(table) => {
-            let sheet = Sheet::new(entries, table).map_err(named)?;
+            let sheet = Sheet::new(systems, table).map_err(named)?;
             if sheet.is_worksheet_without_text() && input.answer_columns.is_empty() {
                 let why = "is a grading worksheet without online text: grade the ZIP from “Download all submissions”, with this file as the roster";
                 return Err(named(why.into()).into());
@@ -56,7 +60,7 @@ pub(super) fn read(entries: &[Entry], input: &Input, uses_link_ids: bool) -> Res
         Content::Files(_) if !input.answer_columns.is_empty() => {
             return Err(named("holds files, and has no columns of answers to choose from".into()).into());
         }
-        Content::Files(files) => files::answers(entries, &files),
+        Content::Files(files) => files::answers(systems, &files),
     };
     if list.submissions.is_empty() {
         return Err(
@@ -70,7 +74,7 @@ pub(super) fn read(entries: &[Entry], input: &Input, uses_link_ids: bool) -> Res
     if uses_link_ids {
         link_ids::adopt(&mut list);
     }
-    let mut list = with_roster(entries, list, input)?;
+    let mut list = with_roster(systems, list, input)?;
     list.notes.extend(link_ids::note(&list));
     Ok(list)
 }
@@ -94,16 +98,16 @@ pub(super) fn read_files(input: &Input) -> Result<AnswerList, String> {
     with_roster(&[], list, input)
 }
 
-fn with_roster(entries: &[Entry], list: AnswerList, input: &Input) -> Result<AnswerList, String> {
+fn with_roster(systems: &[SystemName], list: AnswerList, input: &Input) -> Result<AnswerList, String> {
     let Some(File { name, bytes }) = &input.roster else { return Ok(list) };
     let joined =
-        read_roster(entries, bytes).and_then(|class| roster::join(list, class, input.id_column.as_deref()));
+        read_roster(systems, bytes).and_then(|class| roster::join(list, class, input.id_column.as_deref()));
     joined.map_err(|why| format!("“{name}” {why}"))
 }
 
-fn read_roster(entries: &[Entry], bytes: &[u8]) -> Result<AnswerList, String> {
+fn read_roster(systems: &[SystemName], bytes: &[u8]) -> Result<AnswerList, String> {
     match open(bytes)? {
-        Content::Table(table) => Ok(rows::students(&Sheet::new(entries, table)?)),
+        Content::Table(table) => Ok(rows::students(&Sheet::new(systems, table)?)),
         Content::Files(_) => {
             Err("is an archive of files: wanted a roster with one row for each student".into())
         }

@@ -14,7 +14,7 @@ use crate::homework::missing::is_missing;
 use crate::lesson::StudentId;
 use crate::wrapping::is_payload;
 use csv::StringRecord;
-use playground_engine::entry::Entry;
+use playground_engine::entry::SystemName;
 
 /// The first cells of rows that platforms add to the students'.
 const SUMMARY_ROWS: [&str; 5] = ["total", "points possible", "manual posting", "muted", "overall average"];
@@ -44,8 +44,8 @@ pub(super) struct StudentRow {
 }
 
 impl Sheet {
-    pub(super) fn new(entries: &[Entry], mut table: Table) -> Result<Self, String> {
-        let header = header::find(entries, &table.rows).cloned();
+    pub(super) fn new(systems: &[SystemName], mut table: Table) -> Result<Self, String> {
+        let header = header::find(systems, &table.rows).cloned();
         let header = header.as_ref();
         if let Some(header) = header {
             unmark_ids(header, &mut table.rows);
@@ -64,7 +64,7 @@ impl Sheet {
             has_semicolons: table.delimiter == b';',
             ..Self::default()
         };
-        sheet.add_rows(entries, &table, header);
+        sheet.add_rows(systems, &table, header);
         if sheet.rows.len() > ROWS_MAX {
             return Err(table::too_long());
         }
@@ -84,7 +84,7 @@ impl Sheet {
     }
 
     /// Adds the students' rows, and a note for each other row.
-    fn add_rows(&mut self, entries: &[Entry], table: &Table, header: Option<&Row>) {
+    fn add_rows(&mut self, systems: &[SystemName], table: &Table, header: Option<&Row>) {
         let mut rows = &table.rows[..];
         while let [Row { line, cells }, rest @ ..] = rows {
             rows = rest;
@@ -102,14 +102,14 @@ impl Sheet {
                 continue;
             }
             let last = cells.len() - 1;
-            let (joined, count) = join_wrapped(entries, &cells[last], rest).unzip();
+            let (joined, count) = join_wrapped(systems, &cells[last], rest).unzip();
             rows = &rest[count.unwrap_or(0)..];
             let texts =
                 cells.iter().take(last).chain([joined.as_deref().unwrap_or(&cells[last])]).enumerate();
             // In a plain list, a line without a delimiter has its link where the other lines have theirs.
             let first_column = if last == 0 && header.is_none() { self.headings.len() - 1 } else { 0 };
             let links = texts.map(|(column, text)| {
-                ((first_column + column).min(self.headings.len() - 1), links::find(entries, text))
+                ((first_column + column).min(self.headings.len() - 1), links::find(systems, text))
             });
             let mut links: Vec<_> = links.filter(|(_, links)| !links.is_empty()).take(COLUMNS_MAX).collect();
             // A cell that holds the id in the row's link is no answer, even if it looks like a damaged link.
@@ -138,9 +138,9 @@ impl Sheet {
 }
 
 /// Joins a cell that ends in a cut-off link with the rows that complete it. Returns the cell and the number of those rows.
-fn join_wrapped(entries: &[Entry], cell: &str, following: &[Row]) -> Option<(String, usize)> {
+fn join_wrapped(systems: &[SystemName], cell: &str, following: &[Row]) -> Option<(String, usize)> {
     let is_cut_off = |cell: &str| {
-        links::find(entries, cell).iter().any(|link| matches!(link.target, Target::Damaged { .. }))
+        links::find(systems, cell).iter().any(|link| matches!(link.target, Target::Damaged { .. }))
     };
     let is_piece = |row: &&Row| {
         let text = row.cells[0].split('@').next().unwrap_or_default().trim();

@@ -45,15 +45,28 @@ fn a_fault_in_any_call_gives_no_verdict_and_the_next_test_passes() {
 }
 
 #[test]
-fn work_that_lacks_the_interpreter_has_no_result() {
+fn work_notes_the_interpreter_and_the_protocols_that_it_lacks() {
     static PROGRAMS: Programs = Programs::new();
-    let catalogue = Catalogue::new(playground_core::registry::catalogue(), &PROGRAMS);
-    let test_lab =
-        || TestLab::start(catalogue, lab::Request { source: ECHO.into(), stages: vec![], seed: 1 }).err();
-    assert_eq!(test_lab(), Some(HostFault::NoInterpreter));
-    assert_eq!(PROGRAMS.if_downloaded(test_lab), None);
+    let catalogue = Catalogue::new(&playground_core::registry::catalogue()[..1], &PROGRAMS)
+        .listing(&[("raft", "Raft"), ("pbft", "PBFT")]);
+    let (error, missing) = PROGRAMS.noting_missing(|| {
+        TestLab::start(catalogue, lab::Request { source: ECHO.into(), stages: vec![], seed: 1 }).err()
+    });
+    assert_eq!((error, missing.has_programs), (Some(HostFault::NoInterpreter), true));
 
     let own_program = PROGRAMS.add_user_source(ECHO).unwrap().slug();
-    let is_found = |slug| PROGRAMS.if_downloaded(|| catalogue.find(slug).is_ok());
-    assert_eq!(["chord", own_program, "raft", "rafter"].map(is_found), [None, None, Some(true), Some(false)]);
+    for (slug, has_programs, protocols) in [
+        ("chord", true, vec![]),
+        (own_program, true, vec![]),
+        ("pbft", false, vec!["pbft"]),
+        ("raft", false, vec![]),
+        ("rafter", false, vec![]),
+    ] {
+        let (_, missing) = PROGRAMS.noting_missing(|| catalogue.find(slug));
+        assert_eq!(
+            (missing.has_programs, Vec::from_iter(missing.protocols)),
+            (has_programs, protocols),
+            "{slug}"
+        );
+    }
 }

@@ -106,7 +106,7 @@ enum Status {
     },
 }
 
-// Defined in `static/loader.js`.
+// Defined in `static/loader/on-demand.js`.
 #[wasm_bindgen]
 extern "C" {
     /// Downloads the file, and returns a [`SavedFile`]. The message of its error is for the user.

@@ -122,7 +122,7 @@ impl Controller {
         for AddressError { text, link } in errors {
             controller.notify(Notice { link, ..Notice::error(text) });
         }
-        if !controller.player.has_tour() && !query.embed {
+        if !controller.player.has_tour() && !controller.player.run().is_front() && !query.embed {
             controller.check_storage();
         }
         if let Some(code) = SLIDE_CODE.get().filter(|_| presentation::is_requested(&query)) {
@@ -340,7 +340,6 @@ impl Controller {
     }
 
     fn leave_tour(&mut self) {
-        tour::record_visit();
         if self.player.run().frame.step == 0 {
             // Nothing has happened yet, so there is more to see in the first scenario.
             self.open(Run::first(self.player.run().entry));

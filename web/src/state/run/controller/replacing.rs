@@ -10,7 +10,7 @@ use crate::navigation::{
 };
 use crate::playback::lesson::lab::specs_of;
 use crate::playback::rerun::{RerunError, rerun};
-use crate::playback::{LINK_FULL, Run, tour};
+use crate::playback::{LINK_FULL, Run};
 use crate::protocols::{self, PROGRAMS};
 use crate::state::{LayoutAction, Notice, NoticeAction, RunAction, SidePanel, Tool};
 use crate::worker::jobs::PlayScenario;
@@ -50,9 +50,6 @@ impl Controller {
 
     /// Opens a live cluster of the current protocol, with the parameters and node numbers of `settings`.
     pub(super) fn open_live(&mut self, settings: &Recipe) {
-        if self.player.has_tour() {
-            tour::record_visit();
-        }
         let run = self.player.run();
         let start = if run.is_live() { run.recipe.start() } else { Recipe::of(run.entry.meta) };
         let recipe = start.with_params_of(settings);
@@ -229,7 +226,6 @@ impl Controller {
         self.leave_lesson();
         self.leave_lab();
         if self.player.has_tour() {
-            tour::record_visit();
             self.player.end_tour();
         }
         let slug = self.player.run().entry.meta.slug;
