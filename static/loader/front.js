@@ -12,6 +12,8 @@ let text = [];
 let generated;
 /** @type {SVGSVGElement[]} The parts of the recording. Each has its own clock. */
 let clocks = [];
+/** Whether the recording has been paused. The clocks cannot say, because WebKit pauses them when the module removes them. */
+let isPaused = false;
 /** @type {number[]} The indexes of the buttons that have been pressed during the recording. */
 let presses = [];
 /** The index of the recording's button that has the focus, or -1. */
@@ -47,6 +49,7 @@ export function showFront(isShown) {
       text.forEach((element) => element.remove());
       clocks = [];
       presses = [];
+      isPaused = false;
       scrollTo(0, 0);
     }
   }
@@ -63,9 +66,9 @@ export function showFront(isShown) {
  */
 function press(buttons, button) {
   if (button === buttons.at(-1)) {
-    const wasPaused = recording().isPaused;
-    clocks.forEach((clock) => (wasPaused ? clock.unpauseAnimations() : clock.pauseAnimations()));
-    button.textContent = wasPaused ? "Pause" : "Play";
+    isPaused = !isPaused;
+    clocks.forEach((clock) => (isPaused ? clock.pauseAnimations() : clock.unpauseAnimations()));
+    button.textContent = isPaused ? "Play" : "Pause";
   } else if (!presses.includes(buttons.indexOf(button))) {
     presses.push(buttons.indexOf(button));
     const sentence = `“${button.textContent}” will happen as soon as the simulator has loaded.`;
@@ -96,5 +99,5 @@ export async function playRecording() {
 /** Returns what the recording has shown, and what the visitor has done meanwhile. */
 export function recording() {
   const [clock] = clocks;
-  return { elapsedMs: Math.round(1000 * (clock?.getCurrentTime() ?? 0)), isPaused: clock?.animationsPaused() ?? false, presses };
+  return { elapsedMs: Math.round(1000 * (clock?.getCurrentTime() ?? 0)), isPaused, presses };
 }

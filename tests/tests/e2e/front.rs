@@ -23,6 +23,32 @@ fn open_recording(page: &mut Page) -> Result<Sender<()>> {
     Ok(delay)
 }
 
+fn set_time(page: &Page, seconds: f64) -> Result<()> {
+    let clocks = "document.querySelectorAll('.front-run svg')";
+    page.eval(&format!("for (const clock of {clocks}) clock.setCurrentTime({seconds})")).map(drop)
+}
+
+/// Browsers differ in what a removed animation says about its clock. `engines` runs this in WebKit and Firefox.
+pub(crate) fn the_front_page_plays_on_from_its_recording(visit: Visit, name: &str) {
+    visit.manual_clock().run(name, IDLE_PAGE, |page| {
+        let delay = open_recording(page)?;
+        page.wait_until("return document.querySelector('.front-topology svg').getCurrentTime() > 0")?;
+        set_time(page, 10.0)?;
+        page.wait_until(
+            "return /^\\s*The leader sends[^.]*\\.\\s*$/.test(document.querySelector('.front-sentence').innerText)",
+        )?;
+        let shown = "const isShown = own => !own || getComputedStyle(own).display !== 'none' && isShown(own.parentElement); \
+                     return [...document.querySelectorAll('.front-topology text')].filter(isShown).map(text => text.textContent)";
+        let shown = texts(page, shown)?.join(", ");
+        assert!(shown.contains("wrote x ← 1") && !shown.contains("has entry"), "{shown}");
+        drop(delay);
+        page.wait_for(LIVE_NODE)?;
+        says(page, ".front-logs", "x ← 1")?;
+        assert_eq!(page.text(".front-buttons .quiet")?, "Pause");
+        Ok(())
+    });
+}
+
 fn placed_texts(page: &Page) -> Result<Vec<(String, f64, f64)>> {
     let mut all = vec![];
     for line in texts(page, TEXTS)? {
@@ -42,9 +68,7 @@ fn the_recording_moves_without_the_module_and_the_simulator_takes_over_without_a
             let delay = open_recording(page)?;
             page.wait_until("return document.querySelector('.front-topology svg').getCurrentTime() > 0")?;
             click_text(page, ".front-buttons button", "Pause")?;
-            page.eval(
-                "for (const clock of document.querySelectorAll('.front-run svg')) clock.setCurrentTime(6.01)",
-            )?;
+            set_time(page, 6.01)?;
             page.wait_until(
                 "return document.querySelector('.front-sentence').innerText.includes('is done')",
             )?;
@@ -73,7 +97,8 @@ fn the_recording_moves_without_the_module_and_the_simulator_takes_over_without_a
 fn a_press_during_the_wait_is_carried_out_and_back_returns_from_the_tour() {
     Visit::wide().new().manual_clock().run("front-press", IDLE_PAGE, |page| {
         let delay = open_recording(page)?;
-        page.eval("for (const clock of document.querySelectorAll('.front-run svg')) { clock.pauseAnimations(); clock.setCurrentTime(0) }")?;
+        click_text(page, ".front-buttons button", "Pause")?;
+        set_time(page, 0.0)?;
         click_text(page, ".front-buttons button", "Crash the leader")?;
         says(page, ".front-sentence", "as soon as the simulator has loaded")?;
         drop(delay);

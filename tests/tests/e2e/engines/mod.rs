@@ -4,6 +4,7 @@ mod paint;
 
 use crate::element::{IDLE_PAGE, event, host_folder, open_host};
 use crate::figures::{key_steps, open};
+use crate::front::the_front_page_plays_on_from_its_recording;
 use crate::lesson_editor::choose_file;
 use crate::modules::a_module_is_tested_or_the_page_says_why_not;
 use crate::steps::{TOGGLE, at_step, click_text, open_run, press_until, says, step};
@@ -33,6 +34,7 @@ macro_rules! in_both_browsers {
 }
 
 in_both_browsers!(
+    the_front_page_plays_on_from_its_recording,
     all_systems_are_painted,
     messages_are_painted_during_playback,
     lessons_are_painted_and_take_an_answer,
