@@ -1,7 +1,8 @@
 //! A live cluster: it runs by itself, and its main actions need no selection.
 
 use crate::steps::{
-    TOGGLE, axe, click_text, focus, ready, says, set_value, step, texts, until_gone, until_playing,
+    TOGGLE, axe, click_text, focus, from_header, ready, says, set_value, step, texts, until_gone,
+    until_playing,
 };
 use crate::whole::flaws;
 use anyhow::Result;
@@ -44,9 +45,15 @@ fn raft_survives_the_crash_of_its_leader_and_a_reload_restores_the_screen() {
         until_playing(page, false)?;
         page.key("Escape")?;
         until_playing(page, true)?;
+        from_header(page, "Course")?;
+        page.wait_until("return location.hash === '#course'")?;
+        page.advance(2_000)?;
+        page.back()?;
+        until_playing(page, true)?;
 
         press(page, "Write")?;
         says(page, ".why-causes li", "to write x")?;
+        says(page, ".why-causes [translate=no]", "c1")?;
         focus(page, ".why-causes li:last-child button")?;
         until_told(page, "Index 3 is committed")?;
         assert_eq!(page.eval("return document.activeElement.matches('.why-causes button')")?, true);

@@ -1,7 +1,7 @@
 //! Tells what is happening in a live cluster, and which steps have led there.
 
 use super::step_summary::{summary_sentence, why_button};
-use super::terms::with_terms;
+use super::terms::{with_names, with_terms};
 use crate::playback::summary::live_status;
 use crate::state::{RunAction, RunState, use_layout, use_query, use_run, use_scene};
 use playground_course::live::{CAUSES_MAX, Cause, suggestion};
@@ -38,7 +38,7 @@ pub(super) fn LiveSummary() -> Html {
                     <li>
                         <button type="button" title={format!("Go to step {step}")} onclick={scene.dispatcher.callback(RunAction::Seek(step))}>
                             <b>{ if step == run.frame.step { "Just now" } else { "Earlier" } }</b>
-                            <span>{ sentence }</span>
+                            <span>{ with_names(&scene, &sentence) }</span>
                         </button>
                     </li>
                 }

@@ -1,4 +1,4 @@
-//! Marks a protocol's technical terms in a text, so that a click shows their definitions.
+//! Marks a protocol's technical terms in a text, so that a click shows their definitions, and the nodes' names, so that a translator leaves them.
 
 use crate::state::{NoticeAction, Scene};
 use playground_engine::protocol::Term;
@@ -12,9 +12,25 @@ pub(super) fn with_terms(scene: &Scene, text: &str) -> Html {
                 let onclick = scene.dispatcher.callback(NoticeAction::hint(definition));
                 html! { <span class="term" title={definition} {onclick}>{ part }</span> }
             }
-            None => Html::from(part),
+            None => with_names(scene, part),
         });
     parts.collect()
+}
+
+/// Renders a text in which the names of the run's nodes are not to be translated.
+pub(super) fn with_names(scene: &Scene, text: &str) -> Html {
+    let (mut parts, mut plain) = (Vec::new(), String::new());
+    let is_boundary = |letter: char| !letter.is_alphanumeric();
+    for piece in text.split_inclusive(is_boundary) {
+        let word = piece.trim_end_matches(is_boundary);
+        if scene.frame.nodes.iter().any(|node| node.name == word) {
+            let before = std::mem::replace(&mut plain, piece[word.len()..].to_owned());
+            parts.extend([Html::from(before), html! { <span translate="no">{ word }</span> }]);
+        } else {
+            plain += piece;
+        }
+    }
+    parts.into_iter().chain([Html::from(plain)]).collect()
 }
 
 /// Splits a text into parts. A part that is the first mention of a term, as a whole word, comes with its definition.

@@ -10,23 +10,29 @@ use crate::state::{DialogKind, LayoutAction, RunAction, use_dispatcher, use_layo
 use crate::ui::Dialog;
 use yew::prelude::*;
 
-/// Renders the open dialog, if any. Pauses the run while a dialog or the course hides it. A live cluster then goes on.
+/// Pauses the run while a dialog or the course hides it. A live cluster then goes on. Must stay mounted when the course replaces the run.
+#[component]
+pub(super) fn PauseWhileHidden() -> Html {
+    let (run, layout, dispatcher) = (use_run(), use_layout(), use_dispatcher());
+    // A presentation shows no dialog.
+    let is_hidden = layout.course.is_some() || (layout.dialog.is_some() && run.presentation.is_none());
+    let interrupted_run = use_mut_ref(|| None);
+    let live_run = run.is_live().then_some(run.id);
+    use_effect_with((is_hidden, is_hidden && run.playing), move |&(is_hidden, must_pause)| {
+        if must_pause {
+            interrupted_run.replace(live_run);
+            dispatcher.send_background(RunAction::Pause);
+        } else if !is_hidden && interrupted_run.take().is_some_and(|id| Some(id) == live_run) {
+            dispatcher.send_background(RunAction::Play);
+        }
+    });
+    Html::default()
+}
+
+/// Renders the open dialog, if any.
 #[component]
 pub(super) fn Dialogs() -> Html {
-    let (run, layout, dispatcher) = (use_run(), use_layout(), use_dispatcher());
-    let is_hidden = layout.dialog.is_some() || layout.course.is_some();
-    let interrupted_run = use_mut_ref(|| None);
-    {
-        let (dispatcher, live_run) = (dispatcher.clone(), run.is_live().then_some(run.id));
-        use_effect_with((is_hidden, is_hidden && run.playing), move |&(is_hidden, must_pause)| {
-            if must_pause {
-                interrupted_run.replace(live_run);
-                dispatcher.send_background(RunAction::Pause);
-            } else if !is_hidden && interrupted_run.take().is_some_and(|id| Some(id) == live_run) {
-                dispatcher.send_background(RunAction::Play);
-            }
-        });
-    }
+    let (layout, dispatcher) = (use_layout(), use_dispatcher());
     let (title, content) = match layout.dialog {
         None
         | Some(

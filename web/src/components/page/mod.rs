@@ -29,7 +29,7 @@ use crate::components::lazy::Lazy;
 use crate::navigation::{self, Index};
 use crate::state::{DialogKind, is_compact, use_dispatcher, use_layout, use_query, use_run};
 use compact::{CompactFigure, TitleRow};
-use dialogs::Dialogs;
+use dialogs::{Dialogs, PauseWhileHidden};
 use figure::Figure;
 use footer::Footer;
 use front::FrontPage;
@@ -53,7 +53,12 @@ pub fn Page() -> Html {
         Some(view) => course::course_page(view, layout.is_narrow, &dispatcher),
         None => html! { <FrontOrRunPage /> },
     };
-    html! { <RecordingPage notices={html! { <NoticeList /> }}>{ page }</RecordingPage> }
+    html! {
+        <>
+            <RecordingPage notices={html! { <NoticeList /> }}>{ page }</RecordingPage>
+            <PauseWhileHidden />
+        </>
+    }
 }
 
 /// The front page stays behind the catalogue, and gives way to a lesson that is being opened and to the editor.
