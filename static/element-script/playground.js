@@ -241,7 +241,8 @@ export class Playground extends HTMLElement {
 
   /** Opens the source's text, if it has one, in a frame that has just started. */
   async #open() {
-    const [connection, { text, isLesson, address } = {}] = [this.#connection, this.#source];
+    const connection = this.#connection;
+    const { text, isLesson, address } = this.#source ?? {};
     const send = (/** @type {Message} */ command) => new Promise((resolve, reject) => connection?.send({ command, resolve, reject }));
     this.#timers.splice(0).forEach(clearTimeout);
     this.#failure = undefined;
