@@ -8,7 +8,7 @@ import { find } from "./loader/document.js";
 import { fetchFile, keepFile, loadScript, prefetch, source } from "./loader/files.js";
 import { showFirstScreen } from "./loader/first-screen.js";
 import { playRecording, recording, showFront } from "./loader/front.js";
-import { createEditor, fetchExampleModule, loadInterpreter, loadSearch, saveAsHtml, systems } from "./loader/on-demand.js";
+import { createEditor, fetchExampleModule, loadInterpreter, loadSearch, loadSystems, saveAsHtml } from "./loader/on-demand.js";
 import { serveInPage, startWorker } from "./loader/workers.js";
 import { allowTranslation } from "./translation.js";
 
@@ -110,14 +110,12 @@ const playgroundLoader = {
   keepWork,
   loadInterpreter,
   loadSearch,
+  loadSystems,
   recording,
   saveAsHtml,
   serveInPage,
   showFront,
   startWorker,
-  get systems() {
-    return systems;
-  },
 };
 
 Object.assign(globalThis, { playgroundLoader });

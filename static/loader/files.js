@@ -120,17 +120,25 @@ function prefetchPart(name) {
   fetchFile(name).then(readPartFile).then(({ needs }) => needs.forEach(prefetchPart), () => undefined);
 }
 
+/**
+ * Returns whether a slug is that of a user's program, or of a built-in system that has no part. Only a release has parts.
+ *
+ * @param {string} slug
+ */
+export function isProgram(slug) {
+  return slug.startsWith(PROGRAM_PREFIX) || (builtNames("first-screens").includes(slug) && !builtNames("parts").includes(slug));
+}
+
 /** Starts the downloads that the address seems to need, beside that of the base. A wrong guess costs only time. */
 export function prefetch() {
   const parts = builtNames("parts");
   const query = new URLSearchParams(location.search);
   const slug = guessSlug(location.hash);
   const isSystem = builtNames("first-screens").includes(slug);
-  const isProgram = slug.startsWith(PROGRAM_PREFIX) || (isSystem && !parts.includes(slug));
   const wanted = [];
   if (isSystem) wanted.push(slug);
   else if (!query.has("lesson")) wanted.push(DEFAULT_PROTOCOL);
-  if (isProgram) wanted.push("programs");
+  if (isProgram(slug)) wanted.push("programs");
   if (slug === "exercise") wanted.push(slug);
   if (query.has("present")) wanted.push("slides");
   else if (query.has("lesson")) wanted.push("lessons");

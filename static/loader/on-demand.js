@@ -1,15 +1,15 @@
-// Loads on first use the interpreter, the editor, the search, and the script that saves the page as one file.
+// Loads on first use the interpreter, the built-in programs, the editor, the search, and the script that saves the page as one file.
 
 import { download, importScript } from "../download.js";
-import { PROGRAM_PREFIX, guessSlug } from "./address.js";
+import { guessSlug } from "./address.js";
 import { builtNames, builtUrl, find } from "./document.js";
-import { DOWNLOAD_FAILURE, fetchFile, isSavedFile, loadScript, wasmUrl } from "./files.js";
+import { DOWNLOAD_FAILURE, fetchFile, isProgram, isSavedFile, loadScript, wasmUrl } from "./files.js";
 
 /** The body before any script has changed it, from which a saved file starts. */
 const initialBody = /** @type {HTMLElement} */ (document.body.cloneNode(true));
 
-/** @type {Record<string, string> | undefined} The sources of the built-in programs, once the interpreter has loaded. */
-export let systems;
+/** Whether the page has loaded the interpreter. */
+let usesPrograms = false;
 
 /**
  * Waits for the download of the interpreter or the editor. The message of an error is for the user.
@@ -31,10 +31,14 @@ async function loadForProgram(loading) {
  * @param {import("../programs/interpreter.js").Settings} settings
  */
 export async function loadInterpreter(...settings) {
-  const files = Promise.all([loadScript("interpreter"), loadScript("systems"), fetchFile("interpreter")]);
-  const [{ startInterpreter }, sources, wasm] = await loadForProgram(files);
-  systems = sources.default;
+  const [{ startInterpreter }, wasm] = await loadForProgram(Promise.all([loadScript("interpreter"), fetchFile("interpreter")]));
+  usesPrograms = true;
   return startInterpreter(wasm, settings);
+}
+
+/** Returns the sources of the built-in programs, by slug. */
+export async function loadSystems() {
+  return (await loadScript("systems")).default;
 }
 
 /**
@@ -83,10 +87,9 @@ export async function fetchExampleModule() {
  */
 function mayNeedPrograms({ fragment, lesson = "" }) {
   if (/\b(js|javascript)\s+starter\b/i.test(lesson)) return true;
-  if (!systems) return false;
+  if (!usesPrograms) return false;
   if (!fragment) return true;
-  const slug = guessSlug(`#${fragment}`);
-  return slug.startsWith(PROGRAM_PREFIX) || slug in systems;
+  return isProgram(guessSlug(`#${fragment}`));
 }
 
 /**

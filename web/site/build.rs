@@ -1,4 +1,4 @@
-//! Prepares the module of a release for splitting. Other builds have no split points, because only a split module can call them.
+//! Sets how the module is linked, and prepares that of a release for splitting. Other builds have no split points, because only a split module can call them.
 
 use std::env;
 
@@ -14,5 +14,10 @@ fn main() {
     if is_release && is_wasm {
         // The relocations tell the splitter which function or constant refers to which.
         println!("cargo::rustc-link-arg-bin=playground-web=--emit-relocs");
+    } else if is_wasm {
+        // The names of the functions would be most of an unoptimised module. A panic names its line without them.
+        // wasm-bindgen needs the list of features.
+        println!("cargo::rustc-link-arg-bin=playground-web=--strip-all");
+        println!("cargo::rustc-link-arg-bin=playground-web=--keep-section=target_features");
     }
 }

@@ -38,13 +38,17 @@ async fn fetch_for_address() -> Result<(), Downloads> {
     }
 }
 
-/// Returns the protocol to open if the address names no run. A built-in lesson hides that run, so its own protocol saves a download.
+/// Returns the protocol to open if the address names no run. A built-in lesson hides that run, so it gets the lesson's own protocol
+/// or else the smallest one, which saves a download.
 fn default_protocol() -> &'static Listing {
     let address =
         Query::parse(&location::query()).0.lesson.and_then(|address| lesson::short_address(&address));
     let lesson = BuiltInLesson::all().iter().find(|own| address == Some(own.address()));
-    let mut systems = lesson.into_iter().flat_map(BuiltInLesson::systems);
-    systems.find(|listing| !is_built_in_program(listing.slug)).unwrap_or(Listing::first())
+    let hidden = lesson.and_then(|lesson| {
+        let own = lesson.systems().find(|listing| !is_built_in_program(listing.slug));
+        own.or(Listing::all().iter().find(|listing| listing.is_example()))
+    });
+    hidden.unwrap_or(Listing::first())
 }
 
 /// Shows the load-failure panel in `index.html`, which offers a retry.

@@ -4,7 +4,7 @@ use super::query::{PanelName, Query};
 use super::{Index, entry, fragment, location, saved_position};
 use crate::parts;
 use crate::protocols::{self, Listing, PROGRAMS};
-use futures::future::{join, join_all};
+use futures::future::{join_all, join3};
 use playground_course::lesson::Lesson;
 use playground_program::catalogue::is_built_in_program;
 
@@ -16,11 +16,12 @@ const PANEL_PARTS: [(PanelName, &str); 4] = [
     (PanelName::Measures, parts::MEASURES),
 ];
 
-/// Some [parts](crate::parts) of the page, and perhaps the JavaScript interpreter.
+/// Some [parts](crate::parts) of the page, and perhaps the JavaScript interpreter and the built-in programs.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Downloads {
     parts: Vec<&'static str>,
     has_interpreter: bool,
+    has_built_in_programs: bool,
     /// The title of the system, if these are the downloads for one run of a built-in system.
     title: Option<&'static str>,
 }
@@ -80,7 +81,9 @@ impl Downloads {
 
     /// Returns whether nothing is left to download.
     pub fn is_complete(&self) -> bool {
-        self.has_all_parts() && (!self.has_interpreter || PROGRAMS.has_interpreter())
+        self.has_all_parts()
+            && (!self.has_interpreter || PROGRAMS.has_interpreter())
+            && (!self.has_built_in_programs || protocols::has_built_in_programs())
     }
 
     /// Downloads what is missing, all at the same time. Returns `false` if a download has failed, so that trying again may help.
@@ -90,7 +93,12 @@ impl Downloads {
                 protocols::enable_programs().await;
             }
         };
-        join(interpreter, join_all(self.parts.iter().map(|name| parts::load(name)))).await;
+        let sources = async {
+            if self.has_built_in_programs {
+                protocols::load_built_in_programs().await;
+            }
+        };
+        join3(interpreter, sources, join_all(self.parts.iter().map(|name| parts::load(name)))).await;
         // A file that was saved without the interpreter says so when a program is opened.
         self.is_complete() || self.has_all_parts() && location::site_of_saved_file().is_some()
     }
@@ -113,7 +121,9 @@ impl Downloads {
 
     /// Adds the system `slug`. An unknown slug adds nothing: opening its run reports the mistake.
     fn with_system(self, slug: &str) -> Self {
-        if protocols::is_user_program(slug) || is_built_in_program(slug) {
+        if is_built_in_program(slug) {
+            Self { has_interpreter: true, has_built_in_programs: true, ..self }
+        } else if protocols::is_user_program(slug) {
             Self { has_interpreter: true, ..self }
         } else if let Some(listing) = Listing::find(slug) {
             self.with_part(listing.slug)
@@ -140,7 +150,12 @@ mod tests {
         }
         assert_eq!(
             Downloads::of_run("#chain"),
-            Downloads { parts: vec![], has_interpreter: true, title: Some("Chain replication") }
+            Downloads {
+                parts: vec![],
+                has_interpreter: true,
+                has_built_in_programs: true,
+                title: Some("Chain replication")
+            }
         );
         for address in ["", "#rafts", "#v1.!", "#slides"] {
             assert_eq!(Downloads::of_run(address), Downloads::default(), "{address}");

@@ -11,12 +11,13 @@ use playground_engine::entry::{Entry, OpenError};
 use playground_engine::recipe::Recipe;
 use playground_engine::session::Session;
 use playground_engine::view::PropertyView;
+use playground_program::catalogue::PROGRAM_NAMES;
 use playground_program::interpreter::Interpreter;
 use playground_program::listing::GoalState;
 use playground_program::{Catalogue, PROGRAM_PREFIX, Programs};
 use std::cell::Cell;
 use std::sync::OnceLock;
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::prelude::*;
 
 /// The registry of JavaScript programs. The registry has no interpreter until a program is needed.
 pub static PROGRAMS: Programs = Programs::new();
@@ -98,11 +99,30 @@ pub fn is_user_program(slug: &str) -> bool {
     slug.starts_with(PROGRAM_PREFIX)
 }
 
-/// Loads the interpreter and the built-in programs, so that [`find`] can return programs. A failure is reported later, when one is opened.
+/// Loads the interpreter, so that [`find`] can return a user's program. A failure is reported later, when one is opened.
 pub async fn enable_programs() {
-    if start_interpreter(parts::PROGRAMS).await {
-        playground_interpreter::add_sources(&PROGRAMS, &from_loader("systems").unwrap_or_default());
+    start_interpreter(parts::PROGRAMS).await;
+}
+
+/// Loads the sources of the built-in programs, unless they have loaded. A failure is reported later, when one is opened.
+pub async fn load_built_in_programs() {
+    if !has_built_in_programs()
+        && let Ok(sources) = load_systems().await
+    {
+        playground_interpreter::add_sources(&PROGRAMS, &sources);
     }
+}
+
+/// Returns whether the sources of the built-in programs have loaded. They all arrive in one file.
+pub fn has_built_in_programs() -> bool {
+    PROGRAM_NAMES.iter().any(|(slug, _)| PROGRAMS.source(slug).is_some())
+}
+
+#[wasm_bindgen]
+extern "C" {
+    /// Returns an object with the source of each built-in program, by slug. Defined in `static/loader/on-demand.js`.
+    #[wasm_bindgen(catch, js_namespace = playgroundLoader, js_name = loadSystems)]
+    async fn load_systems() -> Result<JsValue, JsValue>;
 }
 
 /// Starts the interpreter unless it runs already, and loads the part `adapter` that calls it. Returns whether both have loaded.

@@ -6,6 +6,7 @@
 
 use super::messages::{Reply, Request, pack, unpack};
 use crate::protocols::{self, PROGRAMS};
+use futures::future::join;
 use gloo_events::EventListener;
 use js_sys::{Array, Uint8Array};
 use std::cell::RefCell;
@@ -16,7 +17,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{ErrorEvent, Event, MessageChannel, MessageEvent, MessagePort, Worker};
 use yew::Callback;
 
-/// An update of the site removes the files of the previous build, and trying again cannot help then.
+/// The clause that reports a failed download. An update of the site removes the files of the previous build, and trying again cannot help then.
 pub(super) const NOT_LOADED: &str =
     "the simulator could not be loaded. If the site was updated, reload the page";
 
@@ -187,7 +188,7 @@ fn on_message(state: &Rc<RefCell<State>>, event: &Event) {
         let state = Rc::clone(state);
         // The page loads the programs first, so it can open any run in the job's report.
         return spawn_local(async move {
-            protocols::enable_programs().await;
+            join(protocols::enable_programs(), protocols::load_built_in_programs()).await;
             state.borrow_mut().send(restart);
         });
     }

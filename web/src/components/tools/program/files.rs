@@ -4,7 +4,7 @@ use super::state::use_program;
 use crate::components::draft::{Draft, DraftAction, DraftKind};
 use crate::playback::lesson::lab::LabState;
 use crate::playback::lesson::lab_work::{EARLIER_PREFIX, TEXT_PREFIX};
-use crate::protocols::{self, Listing, enable_programs};
+use crate::protocols::{self, Listing, has_built_in_programs, load_built_in_programs};
 use crate::state::{Dispatcher, Drafts, Notice, NoticeAction, use_dispatcher};
 use crate::ui::file::{TextFileButton, file_stem, save_text};
 use crate::ui::storage::Storage;
@@ -28,7 +28,7 @@ const PROGRAMS: DraftKind = DraftKind {
     title_of,
 };
 
-/// Returns the source and a short description of each built-in program. Empty until the interpreter has loaded.
+/// Returns the source and a short description of each built-in program. Empty until they have loaded.
 fn systems() -> impl Iterator<Item = (&'static str, &'static str)> {
     Listing::all()
         .iter()
@@ -59,11 +59,11 @@ pub fn add_stored_sources() {
 pub(super) fn FileButtons() -> Html {
     let (state, dispatcher) = (use_program(), use_dispatcher());
     let update = use_force_update();
-    // A draft with a mistake opens no run, so nothing else loads the systems.
-    use_effect_with(state.mistake.is_some() && systems().next().is_none(), |must_load| {
+    // Outside a lab, the menu offers the built-in programs as templates.
+    use_effect_with(state.stages.is_none() && !has_built_in_programs(), |must_load| {
         if *must_load {
             spawn_local(async move {
-                enable_programs().await;
+                load_built_in_programs().await;
                 update.force_update();
             });
         }
