@@ -175,4 +175,6 @@
 //! | charts of the whole run; measures with theory | `Views::overview`, `Views::level`, `Views::gauges`, `measures!` | `core/protocols/replication/src/gossip/` |
 //! | consensus time and amounts of data | `ctx.proposed`, `ctx.decided`, `ctx.carried` | `core/protocols/consensus/src/raft/` |
 //! | Byzantine behaviour | `Meta::behaviours`, `tamper`, `seeded` | `core/protocols/byzantine/src/pbft/` |
+//! | runs that begin from a given state | `Meta::given`, `given`, `protocol::given::Row` | `core/protocols/consensus/src/raft/given.rs` |
+//! | timeouts that must fit the distance between regions | `Meta::timeouts` | `core/protocols/consensus/src/raft/` |
 //! | symmetry reduction | `Checks::symmetric`, `Checks::rename` | `core/protocols/consensus/src/paxos/` |

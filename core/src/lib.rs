@@ -93,8 +93,8 @@ pub mod workload;
 pub use playground_analysis::{chaos, compare, replay, search, sweep};
 pub use playground_engine::{
     action, ctx, fingerprint, history, id, kernel, lie, linearizability, measure, measures, messages, nodes,
-    param, params, parts, prelude, properties, protocol, recipe, rule, rules, scenario, scenarios, script,
-    session, text, time, timers, toolkit, tour, tour_steps, trace, value, view, words, world,
+    param, params, parts, prelude, properties, protocol, recipe, regions, rule, rules, scenario, scenarios,
+    script, session, text, time, timers, toolkit, tour, tour_steps, trace, value, view, words, world,
 };
 
 /// The model checker: explores every execution of a run within bounds. [`Explorer`](explore::Explorer) says how.

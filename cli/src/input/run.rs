@@ -19,6 +19,7 @@ my-run.txt      a file in the run language, or - for standard input
 mine.js         a program; mine.js#RUN names its scenario, link or run text";
 
 /// A run that was named, and not yet played.
+#[allow(clippy::large_enum_variant, reason = "a command names one or two runs")]
 pub(crate) enum Run {
     Address(Address),
     /// `name` is what errors call the text.

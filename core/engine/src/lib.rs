@@ -36,7 +36,7 @@ pub mod entry;
 pub mod mutation;
 
 // The other public modules. Their paths do not depend on the layer that defines an item.
-pub use base::{action, fingerprint, id, text, time, value};
+pub use base::{action, fingerprint, id, regions, text, time, value};
 pub use history::linearizability;
 pub use kernel::trace;
 pub use run::{measure, session, tour};
@@ -75,6 +75,7 @@ pub use protocol::prelude;
 
 /// Recipes, which describe a run in a few bytes, and their links.
 pub mod recipe {
+    pub use crate::run::given::{ROW_CHARS_MAX, ROWS_MAX};
     pub use crate::run::recipe::*;
     pub use crate::stored::link::{LINK_CHARS_MAX, LinkError};
 }

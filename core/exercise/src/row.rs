@@ -18,6 +18,8 @@ pub struct Row {
     pub reason: String,
     /// What the picture marks.
     pub evidence: Evidence,
+    /// A run text that begins from the exercise's state and does what the answer says, if the state is complete.
+    pub run: Option<String>,
 }
 
 /// What a picture marks. Numbers are indexes into the lists of the exercise.
@@ -52,7 +54,7 @@ pub enum Evidence {
 impl Row {
     pub(crate) fn new(title: impl Into<String>, verdict: impl Into<String>, reason: String) -> Self {
         let (title, verdict) = (title.into(), verdict.into());
-        Self { title, verdict, holds: None, reason, evidence: Evidence::Nothing }
+        Self { title, verdict, holds: None, reason, evidence: Evidence::Nothing, run: None }
     }
 
     pub(crate) fn yes_or_no(title: impl Into<String>, holds: bool, reason: String) -> Self {
@@ -61,5 +63,9 @@ impl Row {
 
     pub(crate) fn showing(self, evidence: Evidence) -> Self {
         Self { evidence, ..self }
+    }
+
+    pub(crate) fn playing(self, run: Option<String>) -> Self {
+        Self { run, ..self }
     }
 }

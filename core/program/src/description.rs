@@ -118,6 +118,7 @@ pub(crate) fn scenarios(definition: &'static Definition) -> &'static [Scenario] 
         group: None,
         params: &[],
         node_numbers: &[],
+        given: &[],
         seed: 1,
         text,
     }])

@@ -83,7 +83,7 @@ pub fn replay(catalogue: Catalogue, edited: &Entry, run: &Recipe, step: u64) -> 
 
 /// Replays the commands of `original` with the `edited` program. Returns the new run, and a message about anything that was skipped.
 fn repeat_commands(edited: &Entry, original: &mut Session) -> (Session, String) {
-    let Recipe { params, node_numbers: numbers, names, seed, length, .. } = original.recipe();
+    let Recipe { params, node_numbers: numbers, names, regions, seed, length, .. } = original.recipe();
     let (mut kept, mut remarks) = (Params::defaults(edited.meta.params), String::new());
     if node_numbers::text_of(&numbers).is_some_and(|list| kept.set_text(node_numbers::NAME, &list).is_err()) {
         remarks += " The node numbers no longer apply.";
@@ -95,7 +95,7 @@ fn repeat_commands(edited: &Entry, original: &mut Session) -> (Session, String) 
             remarks += &format!(" The setting of “{id}” no longer applies.");
         }
     }
-    let start = edited.open(&Recipe { names, seed, ..Recipe::of(edited.meta) }.with_params(&kept));
+    let start = edited.open(&Recipe { names, regions, seed, ..Recipe::of(edited.meta) }.with_params(&kept));
     let start = start.or_else(|error| {
         remarks += &format!(" The parameters are back at their defaults: {error}.");
         edited.open(&Recipe { seed, ..Recipe::of(edited.meta) })

@@ -61,6 +61,7 @@ pub(crate) fn replay<P: Protocol>(
     );
     let has_disk_fault = recipe.commands.iter().any(|(_, command)| matches!(command, Command::Disk { .. }));
     ensure!(!has_disk_fault, OutOfScope("disk faults"));
+    ensure!(recipe.given.is_empty(), OutOfScope("given state"));
 
     let mut run = Session::begin::<P>(recipe)?;
     let (mut before, mut old) = (None, vec![]);

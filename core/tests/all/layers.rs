@@ -11,7 +11,7 @@ const LAYERS: [&str; 13] = [
 
 /// The layer of each name that `lib.rs` exports besides the layers themselves: for a module of several layers, the highest.
 const EXPORTS: [(&str, &[&str]); 8] = [
-    ("base", &["action", "fingerprint", "id", "text", "time", "value", "words"]),
+    ("base", &["action", "fingerprint", "id", "regions", "text", "time", "value", "words"]),
     ("history", &["linearizability"]),
     ("spec", &["messages", "params", "rule", "rules"]),
     ("kernel", &["trace"]),

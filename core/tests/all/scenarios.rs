@@ -14,7 +14,7 @@ fn the_stories_of_raft_stand_in_four_groups() {
         own.map(|scenario| scenario.id).collect::<Vec<_>>()
     };
     assert_eq!(group(Group::Start), ["first-election", "split-vote", "leader-crash"]);
-    assert_eq!(group(Group::Faults).len(), 12);
+    assert_eq!(group(Group::Faults).len(), 13);
     assert_eq!(group(Group::Membership)[..2], ["transfer", "add-server"]);
     assert!(
         group(Group::Variants).contains(&"figure-8-twin") && group(Group::Variants).len() == 10,

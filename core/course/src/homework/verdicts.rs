@@ -65,7 +65,8 @@ impl Attempt<'_> {
 }
 
 /// What identical answers share: the task, the seed and parameters if those can vary, and the commands.
-type Likeness<'a> = (usize, Option<(u64, &'a [(String, u64)], &'a [u64])>, &'a [(u64, Command)]);
+type Likeness<'a> =
+    (usize, Option<(u64, &'a [(String, u64)], &'a [u64], &'a [String])>, &'a [(u64, Command)]);
 
 pub(super) fn results(plan: &Plan) -> Results {
     let (list, students) = (&plan.list, by_student(&plan.list.submissions));
@@ -344,7 +345,7 @@ impl<'a> Row<'a> {
             return Some((task, None, actions));
         }
         let count = run.commands.partition_point(|(step, _)| step <= last_step);
-        Some((task, Some((run.seed, &run.params, &run.node_numbers)), &run.commands[..count]))
+        Some((task, Some((run.seed, &run.params, &run.node_numbers, &run.given)), &run.commands[..count]))
     }
 
     fn not_graded(&self, task: Option<usize>, why: Option<String>) -> Answer {

@@ -12,6 +12,12 @@ pub(crate) fn changed_settings(entry: &Entry, start: &Recipe, run: &Recipe) -> V
     if run.node_numbers != start.node_numbers {
         changes.push("the nodes have other numbers".to_owned());
     }
+    if run.given != start.given {
+        changes.push("the run begins from another state".to_owned());
+    }
+    if run.regions != start.regions {
+        changes.push("the regions are different".to_owned());
+    }
     for spec in entry.meta.params {
         let values = |run: &Recipe| -> Vec<u64> {
             run.params.iter().filter(|(id, _)| id == spec.id).map(|(_, value)| *value).collect()

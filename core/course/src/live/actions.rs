@@ -118,6 +118,11 @@ fn partition(group: &Group<'_>, fate: CutFate) -> Result<Command, String> {
     }
     let first = |kind| frame.nodes.iter().find(|node| node.kind == kind);
     let target = group.target().ok().filter(|_| !group.is_any()).or(first(MemberKind::Server));
+    if let Some(cut) =
+        target.and_then(|node| cut_off_region(frame, frame.regions.as_ref()?.region_of(node.id), fate))
+    {
+        return Ok(cut);
+    }
     let mut minority = Vec::from_iter(target.map(|node| node.id));
     // Neighbours of the target keep the partition's line short.
     let replicas = nodes::replicas(group.session, frame);
@@ -139,6 +144,14 @@ fn partition(group: &Group<'_>, fate: CutFate) -> Result<Command, String> {
     // A single server is separated from its clients.
     let (from, to) = if to.is_empty() { (from[..1].to_vec(), from[1..].to_vec()) } else { (from, to) };
     Ok(Command::Cut { from, to, ways: Ways::Both, fate })
+}
+
+/// Returns the command that cuts the region with this index off from all others. Returns `None` if either side would have no node.
+pub fn cut_off_region(frame: &Frame, region: usize, fate: CutFate) -> Option<Command> {
+    let map = frame.regions.as_ref()?;
+    let (from, to): (Vec<NodeId>, Vec<NodeId>) =
+        frame.nodes.iter().map(|node| node.id).partition(|id| map.region_of(*id) == region);
+    (!from.is_empty() && !to.is_empty()).then_some(Command::Cut { from, to, ways: Ways::Both, fate })
 }
 
 /// Returns the commands that heal the network, and make every node run and follow the protocol.

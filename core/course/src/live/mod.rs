@@ -11,7 +11,7 @@ mod nodes;
 mod playback;
 mod requests;
 
-pub use actions::{awaited_role, commands, is_broken, main_actions, offered_actions};
+pub use actions::{awaited_role, commands, cut_off_region, is_broken, main_actions, offered_actions};
 pub use causes::{CAUSES_MAX, Cause, CauseFinder};
 pub use narration::Narration;
 pub use playback::{Playback, Screen};
@@ -22,7 +22,7 @@ use playground_engine::protocol::MainEffect;
 use playground_engine::recipe::Recipe;
 use playground_engine::script::Aliases;
 use playground_engine::session::Session;
-use playground_engine::time::Time;
+use playground_engine::time::{MS, Time};
 use playground_engine::view::{FlightFate, FlightFrame, Frame};
 
 /// Maximum number of steps that are played before a live cluster is shown.
@@ -70,13 +70,18 @@ pub fn suggestion(entry: &Entry, run: &Recipe) -> Option<&'static str> {
     let own = recipe(entry);
     let has_own_params =
         own.params.len() == run.params.len() && own.params.iter().all(|param| run.params.contains(param));
-    Some(entry.meta.live_suggestion)
-        .filter(|text| !text.is_empty() && has_own_params && own.node_numbers == run.node_numbers)
+    Some(entry.meta.live_suggestion).filter(|text| {
+        !text.is_empty()
+            && has_own_params
+            && own.node_numbers == run.node_numbers
+            && own.regions == run.regions
+    })
 }
 
-/// Returns the simulated seconds per second at which one can follow a message.
+/// Returns the simulated seconds per second at which one can follow a message. With regions, that is the farthest message.
 pub fn speed(session: &Session) -> f64 {
-    let latency_us = session.latency().and_then(|latency| latency.mean_us()).filter(|us| *us > 0);
+    let farthest_us = session.regions().map(|map| u64::from(map.regions.longest_round_trip_ms()) * MS / 2);
+    let latency_us = farthest_us.or_else(|| session.latency()?.mean_us()).filter(|us| *us > 0);
     latency_us.unwrap_or(ASSUMED_LATENCY_US) as f64 / FLIGHT_US
 }
 

@@ -9,6 +9,9 @@ pub const LATENCY_PARTS_MAX: usize = 4;
 /// Maximum latency of a link, in microseconds.
 pub const LATENCY_MAX_US: u32 = 60_000_000;
 
+/// The parts of the latency that a link has at first.
+const DEFAULT_LATENCY: [(u16, Shape); 1] = [(1, Shape::Uniform { min_us: 10_000, max_us: 20_000 })];
+
 /// The behaviour of a directed link.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct LinkProfile {
@@ -96,7 +99,7 @@ impl Default for LinkProfile {
     /// Returns a lossless link of 10 to 20 ms: a link within one region, slowed down so that it can be watched.
     fn default() -> Self {
         Self {
-            latency: Latency(vec![(1, Shape::Uniform { min_us: 10_000, max_us: 20_000 })]),
+            latency: Latency(DEFAULT_LATENCY.into()),
             loss_permille: 0,
             duplicate_permille: 0,
             fifo: false,
@@ -132,6 +135,11 @@ impl LinkProfile {
 }
 
 impl Latency {
+    /// Returns whether this is the latency that a link has at first.
+    pub(crate) fn is_default(&self) -> bool {
+        self.0 == DEFAULT_LATENCY
+    }
+
     /// Draws a latency, in microseconds.
     pub(crate) fn sample(&self, chance: &mut Stream) -> u64 {
         match self.0.as_slice() {

@@ -11,6 +11,7 @@ pub(crate) mod member;
 pub(crate) mod operation;
 pub(crate) mod quantity;
 pub(crate) mod random;
+pub mod regions;
 pub(crate) mod register;
 #[macro_use]
 pub(crate) mod self_check;

@@ -16,13 +16,15 @@ use std::sync::Arc;
 pub(crate) struct StoryNames {
     /// The original name and the story name of each named node, and of each replaced label of the system's story, such as `flight`.
     pub(crate) pairs: Vec<[String; 2]>,
+    /// The words that the run's given state replaces, each with its replacement. They follow from the rows, so no recipe has them.
+    pub(crate) given_words: Vec<[String; 2]>,
     /// The members as they are shown: by story name if they have one, and otherwise by original name.
     pub(crate) roster: Arc<[Member]>,
 }
 
 impl StoryNames {
     pub(crate) fn none(roster: Arc<[Member]>) -> Self {
-        Self { pairs: vec![], roster }
+        Self { pairs: vec![], given_words: vec![], roster }
     }
 
     /// Names a node that has no name yet.
@@ -31,6 +33,11 @@ impl StoryNames {
         let original = std::mem::replace(&mut roster[node.index()].name, name.into());
         self.pairs.push([original, name.into()]);
         self.roster = roster.into();
+    }
+
+    /// Returns whether nothing is renamed.
+    pub(crate) const fn is_empty(&self) -> bool {
+        self.pairs.is_empty() && self.given_words.is_empty()
     }
 
     /// Returns whether `word`, in any case, is a story name or has been replaced by one.
@@ -63,7 +70,7 @@ impl StoryNames {
                     .is_some_and(|(word, after)| is_same(word, &pair[from]) && !after.starts_with(is_in_word))
             };
             if !text.ends_with(is_in_word)
-                && let Some(pair) = self.pairs.iter().find(is_next)
+                && let Some(pair) = self.pairs.iter().chain(&self.given_words).find(is_next)
             {
                 text += &pair[1 - from];
                 rest = &rest[pair[from].len()..];

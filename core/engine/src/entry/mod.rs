@@ -1,5 +1,6 @@
 //! One protocol with its type erased, and whole run texts, whose header names a protocol.
 
+mod given_rows;
 pub(crate) mod guarantees;
 pub(crate) mod run_header;
 pub(crate) mod run_text;

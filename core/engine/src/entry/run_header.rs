@@ -1,10 +1,11 @@
-//! The lines that begin a run: `protocol`, then `with`, `seed` and `name` in any order.
+//! The lines that begin a run: `protocol`, then `with`, `seed`, `name`, `given` and the lines about regions, in any order.
 
-use super::{Entry, Systems};
+use super::given_rows::{GivenRows, split_row};
+use super::{Entry, OpenError, Systems};
 use crate::base::digits::reject_thousands_separators;
 use crate::base::suggest::{did_you_mean, folded, suggestion};
 use crate::language::{
-    Cast, ParseError, Place, ScriptError, Source, Words, is_among, is_named_schedule, quoted,
+    Cast, ParseError, Place, ScriptError, Source, Words, is_among, is_named_schedule, is_region_line, quoted,
 };
 use crate::run::recipe::{PARAMS_MAX, Recipe};
 use crate::spec::param::{ParamKind, ParamSpec, Params, node_numbers};
@@ -14,7 +15,7 @@ use crate::stored::revisions;
 /// Maximum number of words in the name or the value of a parameter.
 const PHRASE_WORDS_MAX: usize = 8;
 
-/// The protocol, parameters and seed of a run.
+/// The protocol, parameters, seed, given state and regions of a run.
 pub(super) struct Header<'a> {
     /// Where the protocol is named.
     pub(super) place: Place,
@@ -25,6 +26,11 @@ pub(super) struct Header<'a> {
     seed: u64,
     /// The `name` lines, which can be read only once the parameters have determined the nodes.
     name_lines: Vec<Words<'a>>,
+    /// The lines about regions, which may use those names.
+    region_lines: Vec<Words<'a>>,
+    given: Option<GivenRows<'a>>,
+    /// Whether a line sets the parameter `n`, whose value is otherwise the number of given rows.
+    has_size: bool,
     /// The first line after the header.
     pub(super) next: Option<Source<'a>>,
 }
@@ -46,14 +52,28 @@ impl<'a> Header<'a> {
         for (id, value) in revisions::old_defaults(entry.meta, systems.revision()) {
             params.set(&id, value).expect("an old default is a valid value");
         }
-        let mut this =
-            Self { place, entry, params, params_line: place.line, seed: 1, name_lines: vec![], next: None };
+        let mut this = Self {
+            place,
+            entry,
+            params,
+            params_line: place.line,
+            seed: 1,
+            name_lines: vec![],
+            region_lines: vec![],
+            given: None,
+            has_size: false,
+            next: None,
+        };
         words.takes(",");
         this.settings(&mut words)?;
         words.end()?;
         for words in lines {
             let mut words = words?;
-            if this.settings(&mut words)? {
+            if is_region_line(entry.meta, &words) {
+                this.region_lines.push(words);
+                continue;
+            }
+            if this.settings(&mut words)? || this.given_state(&mut words)? {
                 continue;
             }
             let is_name_line =
@@ -80,7 +100,7 @@ impl<'a> Header<'a> {
                 self.seed = words.number("a seed", 0, u64::MAX)?;
             } else {
                 self.params_line = words.place().line;
-                setting(&mut self.params, words)?;
+                self.has_size |= setting(&mut self.params, words)?.id == node_numbers::SIZE;
             }
             words.takes_any(&[", and", ",", "and", "with"]);
             if words.is_at_end() {
@@ -89,10 +109,39 @@ impl<'a> Header<'a> {
         }
     }
 
+    /// Reads the line `given` or one of its rows, and returns whether it is such a line.
+    fn given_state(&mut self, words: &mut Words<'a>) -> Result<bool, ParseError> {
+        if let Some(given) = &mut self.given {
+            return given.takes_row(words);
+        }
+        self.given = GivenRows::begin(self.entry.meta, words)?;
+        let is_row = |(_, text): (&str, &str)| {
+            !text.is_empty()
+                && self
+                    .entry
+                    .begin(&Recipe { given: vec![text.into()], ..Recipe::of(self.entry.meta) })
+                    .is_ok()
+        };
+        if self.given.is_none() && split_row(words).is_some_and(is_row) {
+            return Err(words.place().error("wanted a line “given” before the rows of a given state"));
+        }
+        Ok(self.given.is_some())
+    }
+
     pub(super) fn recipe(&mut self) -> Result<Recipe, ParseError> {
+        let given = self.given.as_ref().map(GivenRows::texts).transpose()?.unwrap_or_default();
+        if let Some(rows) = self.given.as_ref().filter(|_| !self.has_size) {
+            let too_many =
+                |error| rows.place.error(format!("the given state has {} rows, but {error}", given.len()));
+            self.params.set(node_numbers::SIZE, given.len() as u64).map_err(too_many)?;
+        }
         let mut recipe = Recipe { seed: self.seed, ..Recipe::of(self.entry.meta) }.with_params(&self.params);
-        if !self.name_lines.is_empty() {
+        if !self.name_lines.is_empty() || !self.region_lines.is_empty() || self.given.is_some() {
+            // The names come first, so that an error about the given state uses them.
             let mut cast = self.cast(&recipe)?;
+            if let Some(rows) = &self.given {
+                rows.name_nodes(&mut cast)?;
+            }
             for words in &mut self.name_lines {
                 let place = words.place();
                 cast.read_names(words)?;
@@ -103,17 +152,21 @@ impl<'a> Header<'a> {
                 }
             }
             recipe.names = cast.story.for_recipe();
+            recipe.regions = cast.read_regions(&mut self.region_lines)?;
         }
-        Ok(recipe)
+        Ok(Recipe { given, ..recipe })
     }
 
-    /// Opens `recipe`, and returns its members. An error points at the line that sets parameters.
+    /// Opens `recipe`, and returns its members. An error points at a row of the given state, or at the line that sets parameters.
     pub(super) fn cast(&self, recipe: &Recipe) -> Result<Cast, ParseError> {
         let place = match self.params_line {
             line if line == self.place.line => self.place,
             line => Place { line, column: 1 },
         };
-        let session = self.entry.open(recipe).map_err(|error| place.error(error.to_string()))?;
+        let session = self.entry.open(recipe).map_err(|error| match (error, &self.given) {
+            (OpenError::Given(error), Some(rows)) => rows.locate(error),
+            (error, _) => place.error(error.to_string()),
+        })?;
         Ok(Cast::new(&session))
     }
 }

@@ -22,6 +22,7 @@ pub(crate) use schedule::Due;
 use crate::base::fingerprint::Fingerprint;
 use crate::base::id::{MessageId, NodeId, OperationId};
 use crate::base::operation::{Operation, Outcome};
+use crate::base::regions::RegionMap;
 use crate::base::time::{LocalTime, Time};
 use crate::spec::citation::Citation;
 use crate::view::{CutLink, GuardView, MarkKind, Status};
@@ -170,9 +171,15 @@ impl Kernel {
         }
     }
 
-    /// Makes all links keep order, whatever their profiles.
-    pub(crate) fn keep_order(&mut self) {
-        self.network.is_fifo.0 = true;
+    /// Sets what stays the same for all links throughout a run: whether they keep order whatever their profiles, and the regions.
+    pub(crate) fn set_up_links(&mut self, is_fifo: bool, regions: Option<RegionMap>) {
+        self.network.is_fifo.0 = is_fifo;
+        self.network.regions.0 = regions.map(Arc::new);
+    }
+
+    /// Returns the regions, if the run has any.
+    pub(crate) fn regions(&self) -> Option<&Arc<RegionMap>> {
+        self.network.regions.0.as_ref()
     }
 
     /// Returns whether the link from `from` to `to` delivers messages in the order they were sent (FIFO).

@@ -3,6 +3,7 @@
 use crate::base::action::{CutFate, Ways};
 use crate::base::id::NodeId;
 use crate::base::link::{Latency, LinkProfile};
+use crate::base::regions::RegionMap;
 use crate::base::shown::Shown;
 use crate::view::CutLink;
 use std::hash::{Hash, Hasher};
@@ -23,6 +24,8 @@ pub(super) struct Network {
     busy_until: Vec<u64>,
     /// Whether all links keep order, whatever their profiles. It is constant in a run, and so not hashed.
     pub(super) is_fifo: Shown<bool>,
+    /// The regions, if the run has any. They are constant too.
+    pub(super) regions: Shown<Option<Arc<RegionMap>>>,
 }
 
 /// The cut links for frames, by sender and then receiver. Rebuilt on each change. Derived data, so it is not hashed.
@@ -59,6 +62,7 @@ impl Network {
             cut_list: CutList::default(),
             busy_until: vec![],
             is_fifo: Shown(false),
+            regions: Shown(None),
         }
     }
 
@@ -82,7 +86,13 @@ impl Network {
     ) -> Travel {
         let at = self.at(from, to);
         let profile = &self.profiles[self.position(at)];
-        let mut arrives = now + profile.latency.sample(random);
+        // The distance takes the place of the default latency. A link that has been slowed down adds its own latency.
+        let latency_us = match &self.regions.0 {
+            None => profile.latency.sample(random),
+            Some(regions) if profile.latency.is_default() => regions.one_way_us(from, to),
+            Some(regions) => regions.one_way_us(from, to) + profile.latency.sample(random),
+        };
+        let mut arrives = now + latency_us;
         if self.is_fifo.0 || profile.fifo || profile.spacing_us > 0 {
             if self.busy_until.is_empty() {
                 self.busy_until = vec![0; self.node_count * self.node_count];
@@ -119,9 +129,9 @@ impl Network {
         &self.profiles[self.position(self.at(from, to))]
     }
 
-    /// Returns the latency that all links share, or `None` if individual links have been given a profile.
+    /// Returns the latency that all links share, or `None` if the run has regions, or individual links have been given a profile.
     pub(super) fn latency(&self) -> Option<&Latency> {
-        self.profile_of.is_empty().then(|| &self.profiles[0].latency)
+        (self.profile_of.is_empty() && self.regions.0.is_none()).then(|| &self.profiles[0].latency)
     }
 
     pub(super) fn cut(&self, from: NodeId, to: NodeId) -> Option<Cut> {

@@ -14,6 +14,7 @@ mod notes;
 mod operations;
 mod parse;
 mod player;
+mod regions;
 mod resolve;
 mod running;
 mod schedule;
@@ -47,6 +48,7 @@ pub use notes::Note;
 pub use operations::is_reserved_verb;
 pub(crate) use player::Player;
 pub use player::Watch;
+pub(crate) use regions::is_region_line;
 pub(crate) use schedule::is_named_schedule;
 #[doc(hidden)]
 pub use schedule::{clients_param, schedule_operations};

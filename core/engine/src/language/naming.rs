@@ -2,6 +2,7 @@
 
 use super::operations::is_reserved_verb;
 use super::parse::is_command_word;
+use super::regions::check_region_names;
 use super::{Cast, ParseError, Words, quoted};
 use crate::base::id::NodeId;
 use crate::run::open::OpenError;
@@ -27,6 +28,7 @@ pub(crate) fn named(mut session: Session, recipe: &Recipe) -> Result<Session, Op
         }
         session.names = cast.story;
     }
+    check_region_names(&session).map_err(|why| OpenError::Unexplorable { why })?;
     Ok(session)
 }
 
@@ -69,7 +71,8 @@ impl Cast {
         fit(forms, text, &self.members).max(fit(forms, &self.story.with_original_names(text), &self.members))
     }
 
-    fn add_name(&mut self, node: NodeId, name: &str) -> Result<(), String> {
+    /// Gives `node` a story name.
+    pub(crate) fn add_name(&mut self, node: NodeId, name: &str) -> Result<(), String> {
         let original = &self.members[node.index()].name;
         let taken = (self.name(node) != original).then_some("the node has a name already");
         if let Some(why) = taken.or_else(|| self.objection(name)) {
@@ -95,12 +98,20 @@ impl Cast {
     fn objection(&self, name: &str) -> Option<&'static str> {
         let is_word = name.starts_with(|first: char| first.is_ascii_alphabetic())
             && name.bytes().all(|letter| letter.is_ascii_alphanumeric());
-        Some(if !is_word || name.len() > LETTERS_MAX {
-            "wanted 1 to 10 ASCII letters and digits, beginning with a letter"
-        } else if self.node(name).is_some() {
+        if !is_word || name.len() > LETTERS_MAX {
+            return Some("wanted 1 to 10 ASCII letters and digits, beginning with a letter");
+        }
+        self.conflict(name)
+    }
+
+    /// Returns what else a word means in this run, if it has a meaning.
+    pub(super) fn conflict(&self, name: &str) -> Option<&'static str> {
+        Some(if self.node(name).is_some() {
             "a node has that name already"
         } else if self.is_role(name) {
             "that is a role"
+        } else if self.nodes_in(name).is_some() {
+            "a region has that name"
         } else if self.story.has_word(name) {
             "that word is in a name already"
         } else if self.knows(name) || self.is_keyword_or_role(name) {

@@ -84,7 +84,10 @@ impl Cast {
             let predicates = [&["is", "are", "everywhere"][..], &ARROWS].concat();
             let is_condition =
                 context == Context::EndOfCondition && words.has_before(&predicates, &["and", "saying"], 64);
-            (!is_condition && words.look_ahead(|words| self.item(words).is_ok())).then_some(())
+            (!is_condition
+                && (self.nodes_in(words.peek()).is_some()
+                    || words.look_ahead(|words| self.item(words).is_ok())))
+            .then_some(())
         };
         let is_spaced = context == Context::Spaced
             && matches!(last, Some(SelectorItem::Node(_)))
@@ -119,9 +122,9 @@ impl Cast {
         let list = |words: &mut Words<'_>| {
             let mut items = vec![];
             loop {
-                if let Some(nodes) = self.range(words.peek()) {
+                if let Some(nodes) = self.range(words.peek()).or_else(|| self.nodes_in(words.peek())) {
                     words.take();
-                    items.extend(nodes.map(|at| SelectorItem::Node(NodeId::at(at))));
+                    items.extend(nodes.into_iter().map(SelectorItem::Node));
                 } else {
                     let numbered = words
                         .attempt(|words| self.numbered(words).filter(|_| context != Context::BeforeName));
@@ -144,11 +147,11 @@ impl Cast {
         Ok(Selector { place, items, but })
     }
 
-    /// Returns the indices of the nodes in `n1-n3` or `n1..n3`.
-    fn range(&self, word: &str) -> Option<std::ops::RangeInclusive<usize>> {
+    /// Returns the nodes in `n1-n3` or `n1..n3`.
+    pub(super) fn range(&self, word: &str) -> Option<Vec<NodeId>> {
         let (first, last) = ["..", "-", "–"].iter().find_map(|between| word.split_once(between))?;
         let (first, last) = (self.node(first)?.index(), self.node(last)?.index());
-        (first <= last && self.called(word).is_none()).then_some(first..=last)
+        (first <= last && self.called(word).is_none()).then(|| (first..=last).map(NodeId::at).collect())
     }
 
     fn item(&self, words: &mut Words<'_>) -> Result<SelectorItem, ParseError> {

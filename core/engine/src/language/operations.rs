@@ -168,6 +168,13 @@ fn arg(cast: &Cast, arg: &'static ArgSpec, words: &mut Words<'_>) -> Result<Arg,
     if let Some(at) = words.take_longest(arg.words.iter().copied()) {
         return Ok(Arg::Value(arg.words_from + at as u64));
     }
+    // A word that views replace, such as Paxos's `apple`, can be typed as it is shown.
+    let is_shown_next = |word: &&str| {
+        cast.node_with_original_name(word).is_none() && words.takes(&cast.story.rename_text(word))
+    };
+    if let Some(at) = arg.words.iter().position(is_shown_next) {
+        return Ok(Arg::Value(arg.words_from + at as u64));
+    }
     if arg.id == "seconds" && words.has_time() {
         let error = words.wanted(&format!("a whole number of seconds up to {}", arg.max));
         let us = words.time()?;

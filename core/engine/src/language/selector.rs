@@ -5,6 +5,7 @@ use super::words::{Place, Words, is_among, quoted};
 use super::{ConditionErrorKind, ParseError};
 use crate::base::id::NodeId;
 use crate::base::member::{Member, MemberKind};
+use crate::base::regions::RegionMap;
 use crate::base::story_names::StoryNames;
 use crate::base::suggest::{folded, nearest};
 use crate::run::meta::Meta;
@@ -15,11 +16,13 @@ use crate::view::AnomalySpec;
 use std::sync::Arc;
 
 /// The members of a run, and the names that its script has given so far.
+#[derive(Clone)]
 pub(crate) struct Cast {
     pub(super) meta: &'static Meta,
     pub(super) operations: &'static [OperationSpec],
     pub(super) members: Arc<[Member]>,
     pub(crate) story: StoryNames,
+    pub(super) regions: Option<Arc<RegionMap>>,
     pub(super) called: Vec<String>,
     /// The ids of the protocol's liveness goals.
     pub(super) goals: Vec<&'static str>,
@@ -140,6 +143,7 @@ impl Cast {
             operations: session.meta().operations,
             members: session.any_world().shared_roster(),
             story: session.names.clone(),
+            regions: session.regions().cloned(),
             anomalies: session.anomaly_specs(),
             vocabulary: session.vocabulary(),
             called: vec![],
@@ -198,7 +202,7 @@ impl Cast {
         self.node_with_original_name(named.map_or(name, |[original, _]| original))
     }
 
-    pub(super) fn node_with_original_name(&self, name: &str) -> Option<NodeId> {
+    pub(crate) fn node_with_original_name(&self, name: &str) -> Option<NodeId> {
         self.members.iter().position(|own| own.name.eq_ignore_ascii_case(name)).map(NodeId::at)
     }
 
@@ -224,7 +228,11 @@ impl Cast {
 
     fn is_reserved(&self, word: &str) -> bool {
         let is_kind = KINDS.iter().any(|(kind, _)| *kind == word);
-        is_kind || EVERYBODY.contains(&word) || OPENINGS.contains(&word) || self.node(word).is_some()
+        is_kind
+            || EVERYBODY.contains(&word)
+            || OPENINGS.contains(&word)
+            || self.node(word).is_some()
+            || self.nodes_in(word).is_some()
     }
 
     /// Parses and registers the new name in a `call` line.

@@ -125,6 +125,11 @@ impl<'a> Words<'a> {
         }
     }
 
+    /// Returns the source text of the words that are not yet consumed.
+    pub(crate) fn rest(&self) -> &'a str {
+        self.span(self.remaining())
+    }
+
     /// Returns the whole line.
     pub(super) const fn source(&self) -> &'a str {
         self.source

@@ -5,11 +5,11 @@ use super::messages::ordinal_text;
 use super::operations::{preposition, verb};
 use super::resolve::{Resolver, bare_frame};
 use super::selector::Cast;
-use super::{Aliases, links};
+use super::{Aliases, links, regions};
 use crate::base::action::{CLOCK_SPEED_MAX_PERCENT, Command, CutFate, Ways};
 use crate::base::duration::time_text;
 use crate::base::id::{MessageId, NodeId};
-use crate::run::meta::Origin;
+use crate::run::meta::{Meta, Origin};
 use crate::run::open::OpenError;
 use crate::run::recipe::Recipe;
 use crate::run::session::Session;
@@ -28,8 +28,15 @@ pub(crate) fn write_recipe(
     let mut writer = Writer::new(&session);
     writer.line(&format!("protocol {}", begins.protocol));
     let params = session.meta().params.iter().filter_map(|spec| {
-        let (id, value) = begins.params.iter().find(|(id, _)| id == spec.id)?;
-        let value = spec.show(*value);
+        let changed = begins.params.iter().find(|(id, _)| id == spec.id).map(|(_, value)| *value);
+        // The number of given rows takes the place of the default size.
+        let (id, value) = match begins.given.len() as u64 {
+            rows @ 1.. if spec.id == node_numbers::SIZE => {
+                (spec.id, Some(changed.unwrap_or(spec.default_value())).filter(|size| *size != rows)?)
+            }
+            _ => (spec.id, changed?),
+        };
+        let value = spec.show(value);
         // A comma separates parameters, so a value that contains one is quoted.
         Some(if value.contains(',') { format!("{id} \"{value}\"") } else { format!("{id} {value}") })
     });
@@ -42,13 +49,16 @@ pub(crate) fn write_recipe(
     if begins.seed != 1 {
         writer.line(&format!("seed {}", begins.seed));
     }
-    let names = Vec::from_iter(writer.cast.story.pairs.iter().map(|[original, name]| {
+    let row_nodes = writer.given_state(session.meta(), &begins);
+    let unnamed = writer.cast.story.pairs.iter().filter(|[original, _]| !row_nodes.contains(original));
+    let names = Vec::from_iter(unnamed.map(|[original, name]| {
         let quote = if writer.cast.node_with_original_name(original).is_some() { "" } else { "\"" };
         format!("{quote}{original}{quote} {name}")
     }));
     if !names.is_empty() {
         writer.line(&format!("name {}", names.join(", ")));
     }
+    regions::lines(&begins.regions, &writer.cast).iter().for_each(|line| writer.line(line));
     let mut opens_at = Some(opens_at).filter(|step| *step > 0 && *step <= recipe.length);
     for (at, (step, command)) in recipe.commands.iter().enumerate() {
         if let Some(opens_at) = opens_at.take_if(|opens_at| *opens_at <= *step) {
@@ -113,6 +123,17 @@ impl Writer {
     fn line(&mut self, line: &str) {
         self.text += line;
         self.text += "\n";
+    }
+
+    /// Writes the given state, if there is one. Returns the original names of the rows' nodes, which need no `name` line.
+    fn given_state(&mut self, meta: &Meta, begins: &Recipe) -> Vec<String> {
+        let Some(spec) = meta.given.filter(|_| !begins.given.is_empty()) else { return vec![] };
+        let nodes = Vec::from_iter((1..=begins.given.len()).map(|number| format!("{}{number}", spec.prefix)));
+        self.line("given");
+        for (node, row) in nodes.iter().zip(&begins.given) {
+            self.line(format!("{}: {row}", self.cast.story.rename_text(node)).trim_end());
+        }
+        nodes
     }
 
     /// Runs to a step and writes an `until` line. It gives the time, which is easier to read, unless that is ambiguous.

@@ -12,6 +12,7 @@ mod byzantine;
 mod checks;
 mod ctx;
 pub(crate) mod declarations;
+pub mod given;
 mod nodes;
 mod observation;
 mod parts;
@@ -28,6 +29,7 @@ mod words;
 
 pub use crate::base::member::Member;
 pub use crate::base::operation::{Operation, Outcome};
+pub use crate::run::given::{GivenError, RowSpec};
 pub use crate::run::meta::{Activity, Behaviour, Meta, Objects, Origin, Source, Term};
 pub use crate::run::slider::Slider;
 pub use crate::run::so_far::SoFar;
@@ -63,6 +65,7 @@ use crate::run::scenario::Scenario;
 use crate::run::session::params_of;
 use crate::spec::param::Params;
 use crate::view::{Lens, NodeView};
+use given::Given;
 use program_hooks::ProgramHooks;
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -106,7 +109,7 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     /// Returns the roles and the number of nodes in each.
     fn cast(&self) -> Cast;
 
-    /// Starts a node and returns its state. `durable` is empty at the first start; after a crash it is what the disk holds.
+    /// Starts a node and returns its state. `durable` is what the disk holds: at the first start, nothing or a given state.
     fn on_start(&self, ctx: &mut Ctx<'_, Self>, durable: Self::Durable) -> Self::State;
 
     /// Returns the part of `state` that is on disk. A handler's changes to it are written before the handler's messages
@@ -136,6 +139,17 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     /// it cheap.
     fn observe(&self, ghost: &mut Self::Ghost, nodes: &Nodes<Self>, actor: NodeId) {
         let _ = (ghost, nodes, actor);
+    }
+
+    /// Reads the rows of a given state, which [`Meta::given`] declares. Called only with such a declaration, and at least one row.
+    ///
+    /// The engine refuses a state that breaks a property when the ghost first observes the nodes.
+    ///
+    /// # Errors
+    /// A row is not in the protocol's notation. [`given::Row`] reads rows, and words these errors.
+    fn given(&self, rows: &[String]) -> Result<Given<Self>, GivenError> {
+        let _ = rows;
+        Ok(Given::default())
     }
 
     /// Receives the run's seed, once, before any node starts. Use it for values that differ between runs but are fixed

@@ -1,6 +1,7 @@
 //! The description of a protocol: its texts, parameters, operations, messages and twins.
 
 use super::advice::Advice;
+use super::given::RowSpec;
 use super::measure::Measure;
 use super::program_source::ProgramSource;
 use super::slider::Slider;
@@ -39,6 +40,11 @@ pub struct Meta {
     pub sources: &'static [Source],
     /// The parameters. By convention the first is `n`.
     pub params: &'static [ParamSpec],
+    /// The rows of a given state, if a run can begin from one.
+    pub given: Option<RowSpec>,
+    /// The ids of the timeouts, in milliseconds, that must grow with the distance between regions. Each has the number of round trips
+    /// that it must last.
+    pub timeouts: &'static [(&'static str, u64)],
     /// Warnings about parameter values that are valid but unwise.
     pub advice: &'static [Advice],
     /// Ids of the few key parameters, which are shown above the stage. Changing one reruns the same commands at the same times.
@@ -113,6 +119,8 @@ impl Meta {
             terms: &[],
             sources: &[],
             params: &[],
+            given: None,
+            timeouts: &[],
             advice: &[],
             switches: &[],
             sliders: &[],

@@ -7,6 +7,7 @@
 pub(crate) mod advice;
 pub(crate) mod any_world;
 pub(crate) mod coverage;
+pub(crate) mod given;
 pub mod measure;
 pub(crate) mod meta;
 mod notation;

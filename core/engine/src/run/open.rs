@@ -1,5 +1,6 @@
 //! The result of opening a run.
 
+use super::given::GivenError;
 use super::meta::Origin;
 use super::recipe::Recipe;
 use super::session::Session;
@@ -59,6 +60,8 @@ pub enum OpenError {
     },
     /// A parameter is unknown or out of its bounds.
     Param(crate::spec::param::ParamError),
+    /// The given state cannot be read, or breaks a property.
+    Given(GivenError),
     /// A command is refused at its step.
     Command {
         /// The command's position in the recipe's commands, counted from 1.
@@ -101,6 +104,10 @@ impl fmt::Display for OpenError {
                 "“{slug}” needs the interpreter of programs, which is not loaded. With the npm package: await initPrograms() first"
             ),
             Self::Param(error) => error.fmt(f),
+            Self::Given(GivenError { row: Some(row), why }) => {
+                write!(f, "row {} of the given state: {why}", row + 1)
+            }
+            Self::Given(GivenError { row: None, why }) => f.write_str(why),
             Self::Command { position, step, why } => write!(f, "command {position}, at step {step}: {why}"),
             Self::UnknownScenario { id } => write!(f, "there is no scenario “{id}”"),
             Self::Unplayable { id, why } => write!(f, "scenario “{id}”, {why}"),

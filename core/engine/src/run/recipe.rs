@@ -3,6 +3,7 @@
 use super::meta::Meta;
 use super::program_source::ProgramSource;
 use crate::base::action::Command;
+use crate::base::regions::Regions;
 use crate::spec::param::{Params, node_numbers};
 use serde::{Deserialize, Serialize};
 use std::hash::{Hash, Hasher};
@@ -20,7 +21,7 @@ pub const LIST_MAX: usize = 1_024;
 /// Maximum length of a run, in steps.
 pub const LENGTH_MAX: u64 = 5_000_000;
 
-/// Everything that determines a run: its protocol, parameters, seed and user commands.
+/// Everything that determines a run: its protocol, parameters, given state, regions, seed and user commands.
 ///
 /// Equality ignores [`Recipe::source`]: the slug already identifies the program, also where a link had no room for the source.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -37,6 +38,11 @@ pub struct Recipe {
     pub node_numbers: Vec<u64>,
     /// The story names, each after the original name of its node or the word that it replaces: `("n1", "East")`.
     pub names: Vec<(String, String)>,
+    /// The given state: for each node in turn, what its disk holds at step 0, in the [protocol's notation](Meta::given).
+    /// Empty if all disks begin empty.
+    pub given: Vec<String>,
+    /// The regions in which the nodes are placed.
+    pub regions: Regions,
     /// The only source of randomness.
     pub seed: u64,
     /// The commands, each with the step that it follows: `(12, c)` makes `c` step 13. Steps are strictly increasing.
@@ -55,6 +61,8 @@ impl Recipe {
             params: vec![],
             node_numbers: vec![],
             names: vec![],
+            given: vec![],
+            regions: Regions::default(),
             seed: 1,
             commands: vec![],
             length: 0,
@@ -75,6 +83,8 @@ impl Recipe {
             params: self.params.clone(),
             node_numbers: self.node_numbers.clone(),
             names: self.names.clone(),
+            given: self.given.clone(),
+            regions: self.regions.clone(),
             commands: vec![],
             length: 0,
             ..*self
@@ -88,15 +98,17 @@ impl Recipe {
         Self { params: changed, node_numbers: params.node_numbers().into(), ..self }
     }
 
-    /// Returns this recipe with the parameters and the node numbers of `other` in place of its own.
+    /// Returns this recipe with the parameters, the node numbers and the regions of `other` in place of its own.
     #[must_use]
     pub fn with_params_of(self, other: &Self) -> Self {
-        Self { params: other.params.clone(), node_numbers: other.node_numbers.clone(), ..self }
+        let Self { params, node_numbers, regions, .. } = other.start();
+        Self { params, node_numbers, regions, ..self }
     }
 
-    /// Returns whether `other` has the same parameters, in the same order, and the same node numbers.
+    /// Returns whether `other` has the same parameters, in the same order, and the same node numbers, given state and regions.
     pub fn has_params_of(&self, other: &Self) -> bool {
-        self.params == other.params && self.node_numbers == other.node_numbers
+        (&self.params, &self.node_numbers) == (&other.params, &other.node_numbers)
+            && (&self.given, &self.regions) == (&other.given, &other.regions)
     }
 
     /// Returns the parameter `id` to its default. For `n`, this also removes the node numbers, because they give its value.
@@ -109,9 +121,20 @@ impl Recipe {
 
     /// Returns the fields that tell two runs apart.
     fn identity(&self) -> impl Eq + Hash {
-        let Self { protocol, source: _, revision, params, node_numbers, names, seed, commands, length } =
-            self;
-        (protocol, revision, params, node_numbers, names, seed, commands, length)
+        let Self {
+            protocol,
+            source: _,
+            revision,
+            params,
+            node_numbers,
+            names,
+            given,
+            regions,
+            seed,
+            commands,
+            length,
+        } = self;
+        (protocol, revision, params, node_numbers, names, given, regions, seed, commands, length)
     }
 }
 

@@ -23,6 +23,8 @@ pub struct Scenario {
     pub params: &'static [(&'static str, u64)],
     /// The node numbers, if the scenario chooses any.
     pub node_numbers: &'static [u64],
+    /// The rows of the given state, if the scenario has one.
+    pub given: &'static [&'static str],
     /// The seed.
     pub seed: u64,
     /// The run text, without its header.
@@ -43,10 +45,11 @@ pub enum Group {
 }
 
 impl Scenario {
-    /// Returns the initial recipe for its protocol: the scenario's parameters and seed, without commands.
+    /// Returns the initial recipe for its protocol: the scenario's parameters, given state and seed, without commands.
     pub fn begins(&self, meta: &Meta) -> Recipe {
         let params = self.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-        Recipe { params, node_numbers: self.node_numbers.into(), seed: self.seed, ..Recipe::of(meta) }
+        let given = self.given.iter().map(|row| (*row).into()).collect();
+        Recipe { params, node_numbers: self.node_numbers.into(), given, seed: self.seed, ..Recipe::of(meta) }
     }
 }
 
@@ -73,13 +76,14 @@ impl Scenario {
 /// | `"rain" = "It rains, …"` | the id, which appears in addresses (`#gossip/rain`), and the title |
 /// | `[("begin", 0)]` | parameter overrides, as links store them: a flag is 0 or 1, a choice is its index from 0 |
 /// | `seed 7` | the seed; 1 if omitted |
+/// | `given ["1 1", "1 2"]` | optional, after the seed: the rows of a given state |
 /// | `"g1 hears …"` | the caption: one or two sentences on what to watch for |
 /// | `ends "Nobody is tired."` | optional, after the caption: the outcome, shown at the last step |
 /// | `"open here …"` | the run, in the [run language](crate::script), without its header |
 /// | `#[Start]` before the id | optional: the [`Group`](crate::scenario::Group) under which it is listed |
 #[macro_export]
 macro_rules! scenarios {
-    (list $list:ident; $($(#[$group:ident])? $id:literal = $title:literal, $params:tt $(seed $seed:literal)?, $caption:literal $(ends $ends:literal)?, $text:expr;)*) => {
+    (list $list:ident; $($(#[$group:ident])? $id:literal = $title:literal, $params:tt $(seed $seed:literal)? $(given [$($row:literal),+ $(,)?])?, $caption:literal $(ends $ends:literal)?, $text:expr;)*) => {
         /// The protocol's scenarios. The first is the default.
         #[allow(unreachable_pub, reason = "scenarios may be a module's own")]
         pub const $list: &[$crate::scenario::Scenario] = &[$($crate::scenario::Scenario {
@@ -90,6 +94,7 @@ macro_rules! scenarios {
             group: [$(Some($crate::scenario::Group::$group),)? None][0],
             params: &$params,
             node_numbers: &[],
+            given: &[$($($row),+)?],
             seed: [$($seed,)? 1][0],
             text: $text,
         }),*];

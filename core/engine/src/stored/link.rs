@@ -10,6 +10,8 @@
 use super::revisions;
 use crate::base::action::Command;
 use crate::base::id::NodeId;
+use crate::base::regions::{REGIONS_MAX, ROUND_TRIP_MS_MAX, Region};
+use crate::run::given::{ROW_CHARS_MAX, ROWS_MAX};
 use crate::run::program_source::{PROGRAM_PREFIX, ProgramSource};
 use crate::run::recipe::{COMMANDS_MAX, LENGTH_MAX, LIST_MAX, NAME_CHARS_MAX, PARAMS_MAX, REVISION, Recipe};
 use base64ct::{Base64UrlUnpadded, Encoding};
@@ -24,6 +26,12 @@ const PAYLOAD_BYTES_MAX: usize = (LINK_CHARS_MAX - "v1.".len()) * 3 / 4 - 2;
 const REVISION_KEY: &str = "r.";
 /// What the key of a story name begins with: `name.n1.East`.
 const NAME_PREFIX: &str = "name.";
+/// What the key of a row of the given state begins with: `given 1 1 2`. No parameter has a space in its id.
+const ROW_PREFIX: &str = "given ";
+/// What the key of a region begins with. Its name and its nodes follow: `region West n1 n2`.
+const REGION_PREFIX: &str = "region ";
+/// The key of each round trip of the region before it.
+const ROUND_TRIP_KEY: &str = "to ";
 /// The node of the [`Command::Answer`] that stands for a [`Command::Reseed`]. No roster is this long.
 const EVERY_NODE: NodeId = NodeId(u16::MAX);
 
@@ -31,7 +39,8 @@ const EVERY_NODE: NodeId = NodeId(u16::MAX);
 #[derive(Serialize, Deserialize)]
 struct Payload {
     protocol: String,
-    /// The parameters that differ from the defaults of the link's revision, the node numbers, the story names, and the revision unless it is 0.
+    /// The parameters that differ from the defaults of the link's revision, the node numbers, the story names, the revision unless it is 0,
+    /// the rows of the given state, and the regions.
     pairs: Vec<(String, u64)>,
     seed: u64,
     commands: Vec<(u64, Command)>,
@@ -47,6 +56,12 @@ impl Payload {
         pairs.extend(names.iter().map(|(original, name)| (format!("{NAME_PREFIX}{original}.{name}"), 0)));
         revisions::encode(&protocol, revision, &mut pairs);
         pairs.extend((revision > 0).then(|| (REVISION_KEY.into(), revision.into())));
+        pairs.extend(recipe.given.iter().map(|row| (format!("{ROW_PREFIX}{row}"), 0)));
+        for Region { name, nodes, round_trips_ms } in &recipe.regions.0 {
+            pairs
+                .push((nodes.iter().fold(format!("{REGION_PREFIX}{name}"), |key, node| key + " " + node), 0));
+            pairs.extend(round_trips_ms.iter().map(|ms| (ROUND_TRIP_KEY.into(), u64::from(*ms))));
+        }
         for (_, command) in &mut commands {
             if let Command::Reseed(seed) = *command {
                 *command =
@@ -70,6 +85,14 @@ impl Payload {
             if key == REVISION_KEY {
                 recipe.revision =
                     (value.try_into().ok().filter(|own| *own <= REVISION)).ok_or(LinkError::Revision)?;
+            } else if let Some(row) = key.strip_prefix(ROW_PREFIX) {
+                recipe.given.push(row.into());
+            } else if let Some(words) = key.strip_prefix(REGION_PREFIX) {
+                let mut words = words.split(' ').map(String::from);
+                let name = words.next().unwrap_or_default();
+                recipe.regions.0.push(Region { name, nodes: words.collect(), round_trips_ms: vec![] });
+            } else if let Some(region) = recipe.regions.0.last_mut().filter(|_| key == ROUND_TRIP_KEY) {
+                region.round_trips_ms.push(value.try_into().map_err(|_| LinkError::Regions)?);
             } else if key == number_key(recipe.node_numbers.len()) {
                 recipe.node_numbers.push(value);
             } else if let Some((original, name)) =
@@ -166,9 +189,22 @@ impl Recipe {
         cap("commands", self.commands.len(), COMMANDS_MAX)?;
         cap("steps", usize::try_from(self.length).unwrap_or(usize::MAX), LENGTH_MAX as usize)?;
         let story = self.names.iter().flat_map(|(original, name)| [original, name]);
-        for name in self.params.iter().map(|(name, _)| name).chain(story).chain([&self.protocol]) {
+        if !self.regions.is_valid() {
+            return Err(LinkError::Regions);
+        }
+        let placed = self.regions.0.iter().flat_map(|region| region.nodes.iter().chain([&region.name]));
+        for name in
+            self.params.iter().map(|(name, _)| name).chain(story).chain(placed).chain([&self.protocol])
+        {
             cap("characters in a name", name.chars().count(), NAME_CHARS_MAX)?;
             if !name.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '.') {
+                return Err(LinkError::Name);
+            }
+        }
+        cap("rows", self.given.len(), ROWS_MAX)?;
+        for row in &self.given {
+            cap("characters in a row", row.chars().count(), ROW_CHARS_MAX)?;
+            if row.contains(char::is_control) {
                 return Err(LinkError::Name);
             }
         }
@@ -243,8 +279,10 @@ pub enum LinkError {
         /// The limit.
         max: usize,
     },
-    /// A name contains characters other than ASCII letters, digits, dashes and dots.
+    /// A name contains characters other than ASCII letters, digits, dashes and dots, or a row has a control character.
     Name,
+    /// There are too many regions, or a round trip is missing or too long.
+    Regions,
     /// The steps of the commands are not strictly increasing, or lie beyond the run's length.
     Order,
 }
@@ -274,6 +312,10 @@ impl fmt::Display for LinkError {
             Self::Name => {
                 write!(f, "the link holds a name with characters other than letters, digits and dashes")
             }
+            Self::Regions => write!(
+                f,
+                "wanted at most {REGIONS_MAX} regions, with a round trip of at most {ROUND_TRIP_MS_MAX} ms for each pair"
+            ),
             Self::Order => write!(f, "the link is damaged: its steps are out of order"),
         }
     }

@@ -112,6 +112,14 @@ impl PackedAnswer {
 }
 
 impl ClientHistory {
+    /// Creates the history of a first register that holds `value`. Writes of the `pending` values may take effect at any time, or never.
+    pub fn beginning_with(value: u32, pending: impl Iterator<Item = u32>) -> Self {
+        let mut seen = Seen::default();
+        seen.registers[0].states[0].value = value;
+        pending.for_each(|value| seen.registers[0].lose(0, Call::Put { key: 0, value }));
+        Self { seen: Arc::new(seen), news: None }
+    }
+
     /// Observes a client that has just acted. `state` is `None` if the client is down.
     pub fn observe(&mut self, client: usize, state: Option<ClientSeen>) {
         self.news = None;

@@ -3,6 +3,7 @@
 use super::{Annotations, Fact, FlightFrame, NodeCard, Panel, PhaseTrack, QuorumView, StepView, VerdictView};
 use crate::base::id::NodeId;
 use crate::base::member::{Member, MemberKind};
+use crate::base::regions::RegionMap;
 use crate::base::time::Time;
 use crate::base::value::{Phrase, Say};
 use std::borrow::Cow;
@@ -31,6 +32,8 @@ pub struct Frame {
     pub flights: Vec<FlightFrame>,
     /// Directed links that are cut.
     pub cuts: Arc<[CutLink]>,
+    /// The regions, if the run has any.
+    pub regions: Option<Arc<RegionMap>>,
     /// The protocol's phases, a track for each instance in progress.
     pub phases: Vec<PhaseTrack>,
     /// Panels about the whole run. Facts are drawn above the stage, charts beside it.

@@ -17,7 +17,7 @@ pub(crate) trait Rename {
 impl StoryNames {
     /// Returns `view` with story names in place of original names.
     pub(crate) fn with_story_names<T: Rename>(&self, mut view: T) -> T {
-        if !self.pairs.is_empty() {
+        if !self.is_empty() {
             view.rename(self);
         }
         view
@@ -149,7 +149,7 @@ macro_rules! rename_elements {
 }
 
 rename_fields! {
-    view::Frame { nodes, flights, phases, overview, annotations } except { step, head, now, next_at, idle, manual, twins, cuts, last, verdicts };
+    view::Frame { nodes, flights, phases, overview, annotations } except { step, head, now, next_at, idle, manual, twins, cuts, regions, last, verdicts };
     view::NodeView { headline, quorum, belief, panels } except { role, rank };
     view::Belief { thinks, truth };
     view::Fact { value } except { label };
@@ -206,7 +206,7 @@ rename_fields! {
     intervals::Bar { label, short_label, style } except { from, to, kind, ending };
     intervals::Request { label, short_label } except { row, sent, ended, fate };
     intervals::Band { label } except { from, to };
-    logs::Logs { rows } except { indices, focus, fact_titles, hides_marks };
+    logs::Logs { rows } except { indices, focus, divergence, is_given, fact_titles, hides_marks };
     logs::LogRow { heading, entries, facts } except { leads, is_changed, last_index, commit_index, next_index };
     plot::Plot { lines, bands, limits, periods, events } except { x, y, extent };
     plot::Line { label } except { points, kind };

@@ -13,9 +13,11 @@ use crate::base::fingerprint::Fingerprint;
 use crate::base::id::NodeId;
 use crate::base::link::LinkProfile;
 use crate::base::member::Member;
+use crate::base::regions::{RegionMap, Regions};
 use crate::base::time::Time;
 use crate::kernel::trace::Trigger;
 use crate::kernel::{Due, Flight, Kernel, PendingLoss, StepLog, Timer as KernelTimer};
+use crate::protocol::given::Given;
 use crate::protocol::recovery::Recovery;
 use crate::protocol::{Cell, Ctx, Nodes, Payloads, Protocol};
 use crate::run::any_world::AnyWorld;
@@ -62,6 +64,17 @@ impl<P: Protocol> Clone for World<P> {
 impl<P: Protocol> World<P> {
     /// Creates a world at step 0, in which every node has started with an empty disk.
     pub fn new(protocol: P, seed: u64) -> Self {
+        Self::beginning(protocol, seed, Given::default(), &Regions::default(), &mut |_, _| ())
+    }
+
+    /// Like [`Self::new`], with a given state and valid regions. Calls `on_observed` after the ghost has first seen each node.
+    fn beginning(
+        protocol: P,
+        seed: u64,
+        Given { disks, ghost, .. }: Given<P>,
+        regions: &Regions,
+        on_observed: &mut dyn FnMut(&Self, NodeId),
+    ) -> Self {
         let protocol = protocol.seeded(seed);
         let hooks = protocol.program_hooks();
         let roster = hooks.map_or_else(|| protocol.cast().roster().into(), |hooks| hooks.roster());
@@ -73,15 +86,15 @@ impl<P: Protocol> World<P> {
             payloads: Payloads::new(roster.len()),
             nodes: Nodes::of(Arc::clone(&roster)),
             roster,
-            ghost: P::Ghost::default(),
+            ghost,
             disks: Disks::default(),
             actor,
         };
-        if world.protocol.program_hooks().is_some_and(|hooks| hooks.has_fifo_links()) {
-            world.kernel.keep_order();
-        }
-        for at in 0..world.roster.len() {
-            let state = world.start(NodeId::at(at), P::Durable::default());
+        let is_fifo = world.protocol.program_hooks().is_some_and(|hooks| hooks.has_fifo_links());
+        world.kernel.set_up_links(is_fifo, RegionMap::new(regions, &world.roster));
+        for id in (0..world.roster.len()).map(NodeId::at) {
+            let disk = disks.iter().find(|(own, _)| *own == id).map(|(_, disk)| disk.clone());
+            let state = world.start(id, disk.unwrap_or_default());
             world.nodes.cells.push(Cell::Up(state));
         }
         if P::CHECKS.sees_clocks {
@@ -90,6 +103,7 @@ impl<P: Protocol> World<P> {
         let protocol = Arc::clone(&world.protocol);
         for at in 0..world.roster.len() {
             protocol.observe(&mut world.ghost, &world.nodes, NodeId::at(at));
+            on_observed(&world, NodeId::at(at));
         }
         world.kernel.settle();
         if world.is_program() {

@@ -4,6 +4,7 @@ mod members;
 pub mod paxos;
 pub mod quorums;
 pub mod raft;
+mod run_rows;
 
 use crate::Row;
 

@@ -148,6 +148,7 @@ pub(crate) fn scenario(
         ends: "",
         params,
         node_numbers,
+        given: &[],
         seed: own.field("seed").number(0, u32::MAX.into(), Some(1))?,
         text,
     })

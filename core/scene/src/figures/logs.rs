@@ -49,7 +49,8 @@ impl<'a> Table<'a> {
         let for_rows = canvas.height - RULER_HEIGHT - legend_height(canvas);
         let row_height = (for_rows / logs.rows.len() as f64).clamp(ROW_HEIGHT_MIN, ROW_HEIGHT_MAX).floor();
         // The widest texts, in the smallest font.
-        let (mut heading, mut entry, mut fact) = (58.0_f64, 36.0_f64, 52.0_f64);
+        let (mut heading, mut entry, mut fact) =
+            (58.0_f64, if logs.is_given { 14.0_f64 } else { 36.0 }, 52.0_f64);
         for row in &logs.rows {
             heading = heading.max(text_width(&row.heading.label, &row.heading.note));
             let widen = |width: f64, cell: &GridCell| width.max(text_width(&cell.text, &cell.note));
@@ -70,7 +71,7 @@ impl<'a> Table<'a> {
             let used = logs.rows.iter().map(|row| row.last_index).chain(logs.focus).max();
             indices.end = indices.end.min(used.unwrap_or(0) + 1);
         }
-        let start = Logs::window(indices, logs.focus, count).start;
+        let start = logs.part_of(indices, count).start;
         let column_width = room / count as f64;
         let size = |scale: f64| (Font::SMALL.size * scale).floor();
         Self {
@@ -238,7 +239,7 @@ fn legend(logs: &Logs, canvas: &Canvas<'_>) -> Picture {
         (Picture::new(6.0, 14.0, [commit_mark(3.0, 0.0, 14.0)]), "commit index"),
         (Picture::new(14.0, 14.0, [next_mark(Point::new(7.0, 2.0), 10.0)]), "leader’s nextIndex"),
     ];
-    for (look, meaning) in Logs::LOOKS.into_iter().filter(|_| canvas.height >= TALL) {
+    for (look, meaning) in logs.looks().into_iter().filter(|_| canvas.height >= TALL) {
         if matches!(look, Look::Solid | Look::Pending) || entries().any(|(_, entry)| entry.look == look) {
             let sample = GridCell::new(look, if look == Look::Struck { "ab" } else { "" });
             let area = Rect { x: 1.0, y: 1.0, w: 20.0, h: 14.0 };

@@ -111,7 +111,7 @@ fn a_cut_stops_a_message_on_its_senders_side() {
         let (fences, way) = (Fences::between(Cuts::at(moment).sides, &cluster.nodes), cluster.arrow(0, 1));
         let stop = fences.stop(NodeId(0), NodeId(1), &way);
         assert_eq!(
-            [stop, stop + 0.08].map(|fraction| fences.regions.side_at(way.at(fraction))),
+            [stop, stop + 0.08].map(|fraction| fences.voronoi.side_at(way.at(fraction))),
             [Some(0), Some(1)]
         );
     });

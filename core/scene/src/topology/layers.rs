@@ -7,6 +7,7 @@ use super::links::draw_links;
 use super::markup::decoration;
 use super::messages::{draw_flights, draw_lanes, draw_shafts};
 use super::node::{draw_actor, draw_nodes, draw_timers};
+use super::regions::draw_regions;
 use super::step_arrow::StepArrow;
 use super::unsimulated::draw_unsimulated;
 use crate::Shape;
@@ -24,6 +25,7 @@ impl View<'_> {
             .filter(|arrow| !self.interaction.is_passing || arrow.lost_at.is_some());
         vec![
             draw_side_areas(&drawing.fences),
+            draw_regions(&drawing.geometry.regions),
             draw_actor(self),
             draw_links(self),
             draw_cuts(&drawing.fences, frame, &drawing.geometry),

@@ -32,6 +32,7 @@ mod message_look;
 mod messages;
 mod motion;
 mod node;
+mod regions;
 mod routes;
 mod step_arrow;
 mod still;

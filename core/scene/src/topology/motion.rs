@@ -105,7 +105,7 @@ impl Drawing {
         taken: &[Rect],
         placed: &[PlacedLabel],
     ) -> Option<Point> {
-        let (Flight { route, label, .. }, regions) = (flight, &self.fences.regions);
+        let (Flight { route, label, .. }, regions) = (flight, &self.fences.voronoi);
         // Beyond a cut, the label would suggest that the message had passed it.
         let (lane, part) = (route.lane.part(0.0, route.open), route.part(now_us) / route.open.max(1e-6));
         let head = route.at(now_us);

@@ -103,7 +103,7 @@ fn command(number: u64) -> Command {
 fn name(command: Command) -> String {
     match command {
         Command::Client { sequence, .. } => sequence.to_string(),
-        Command::NoOp => "no-op".into(),
+        other => other.to_string(),
     }
 }
 

@@ -92,6 +92,14 @@ fn write_system(out: &mut Markdown, entry: &Entry) {
     let twins = meta.twins.iter().map(|twin| twin_row(meta, twin));
     out.table("## Rules that can be switched off", ["setting", "breaks", "what changes"], twins);
     write_parameters(out, meta);
+    if let Some(rows) = meta.given {
+        out.raw("## Given state");
+        let example = code(&format!("{}1: {}", rows.prefix, rows.example));
+        out.paragraph(&format!(
+            "A run can [begin from rows](../given-state.md). Each row has {}: {example}.",
+            rows.holds
+        ));
+    }
     let operations = meta.operations.iter().map(operation_row);
     out.table("## Operations", ["id", "label", "on a", "arguments"], operations);
 }

@@ -14,7 +14,8 @@ const SIZES: [u64; 2] = [3, 4];
 /// their minimum. Returns no copies if `start` is past step 0 or sets the size. A limit that `start` sets is not changed.
 pub(super) fn smaller_starts(entry: &Entry, start: &Recipe) -> Vec<Recipe> {
     let is_set = |id: &str| {
-        start.params.iter().any(|(own, _)| own == id) || id == SIZE && !start.node_numbers.is_empty()
+        start.params.iter().any(|(own, _)| own == id)
+            || id == SIZE && !(start.node_numbers.is_empty() && start.given.is_empty())
     };
     let mut free = entry.meta.params.iter().filter(|spec| start.length == 0 && !is_set(spec.id));
     let limits = free.clone().filter(|spec| Widening::is_limit(spec.id));

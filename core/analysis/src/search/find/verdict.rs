@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 /// The answer of a [`Finder`](super::Finder).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(clippy::large_enum_variant, reason = "a search has one verdict")]
 pub enum FindVerdict {
     /// A run reaches the condition.
     Found(Found),

@@ -137,15 +137,5 @@ fn guess_s(words: &Words<'_>) -> (bool, bool) {
 fn without_name_a(cast: &Cast) -> Cast {
     let mut story = cast.story.clone();
     story.pairs.retain(|[_, name]| !is_among(name, &["a"]));
-    Cast {
-        meta: cast.meta,
-        operations: cast.operations,
-        members: cast.members.clone(),
-        story,
-        called: cast.called.clone(),
-        goals: cast.goals.clone(),
-        properties: cast.properties.clone(),
-        anomalies: cast.anomalies.clone(),
-        vocabulary: cast.vocabulary.clone(),
-    }
+    Cast { story, ..cast.clone() }
 }

@@ -68,7 +68,7 @@ impl Sentence {
     /// Parses the verb phrase `text`, such as `suspects n2`. Returns `None` unless it matches the start of one of `templates`.
     pub(super) fn read(cast: &Cast, templates: &[Template], text: &str) -> Option<Self> {
         let as_written = Self::read_spelling(cast, templates, text, text);
-        if as_written.is_some() || cast.story.pairs.is_empty() {
+        if as_written.is_some() || cast.story.is_empty() {
             return as_written;
         }
         Self::read_spelling(cast, templates, text, &cast.story.with_original_names(text))

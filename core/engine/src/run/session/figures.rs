@@ -43,7 +43,7 @@ impl Session {
         let reason = main_reason_index(frame.last.as_ref());
         let has_cards = frame.cards().next().is_some();
         let figures = if has_cards { self.annotate_and_draw(reason, frame) } else { self.draw(reason, None) };
-        if !self.names.pairs.is_empty() {
+        if !self.names.is_empty() {
             frame.annotations.rename(&self.names);
             frame.cards_mut().for_each(|card| card.rename(&self.names));
             frame.flights.iter_mut().for_each(|flight| flight.label.rename(&self.names));

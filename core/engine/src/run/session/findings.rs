@@ -5,6 +5,7 @@
 use super::Session;
 use crate::base::action::{Action, Command};
 use crate::run::any_world::{AnyWorld, AssumptionSpec};
+use crate::run::given;
 use crate::view::{
     AnomalyKind, AnomalySpec, AnomalyView, AssumptionView, Example, ExampleSource, Findings, GoalView,
     Occurrence, PropertyView,
@@ -176,6 +177,7 @@ impl Session {
     fn property_views(&self) -> Vec<PropertyView> {
         let (branch, step) = (self.current_branch(), self.world.step());
         let assumptions = self.world.assumptions();
+        let caveat = if self.given.is_empty() { "" } else { given::CAVEAT };
         let assumptions_of = |property: &&'static str| {
             let all = assumptions.iter().zip(&branch.monitor.violations);
             all.filter(|(assumption, _)| assumption.properties.contains(property))
@@ -193,7 +195,7 @@ impl Session {
                 assumptions: assumptions_of(id),
                 failure: (broken.as_ref().filter(|broken| broken.step <= step)).map(|broken| Occurrence {
                     step: broken.step,
-                    text: broken.witness.clone(),
+                    text: [&broken.witness, caveat].concat(),
                     details: broken.details.clone(),
                 }),
             })

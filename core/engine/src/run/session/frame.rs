@@ -3,11 +3,13 @@
 use super::Session;
 use crate::base::id::NodeId;
 use crate::base::link::{Latency, LinkProfile};
+use crate::base::regions::RegionMap;
 use crate::base::time::Time;
 use crate::run::meta::Meta;
 use crate::run::vocabulary::Vocabulary;
-use crate::spec::param::ParamGroup;
+use crate::spec::param::{ParamGroup, ParamSpec};
 use crate::view::{Annotations, Frame, Idle, Lens, NodeFrame, VerdictView};
+use std::sync::Arc;
 
 impl Session {
     /// Returns the protocol's description.
@@ -84,6 +86,22 @@ impl Session {
         self.any_world().kernel().latency()
     }
 
+    /// Returns the regions, if the run has any.
+    pub fn regions(&self) -> Option<&Arc<RegionMap>> {
+        self.any_world().kernel().regions()
+    }
+
+    /// Returns each timeout that is too short for the run's regions, with a value that fits.
+    pub fn short_timeouts(&self) -> Vec<(&'static ParamSpec, u64)> {
+        let longest_ms = self.regions().map_or(0, |map| u64::from(map.regions.longest_round_trip_ms()));
+        let too_short = |(spec, value): (&'static ParamSpec, u64)| {
+            let (_, round_trips) = self.meta().timeouts.iter().find(|(id, _)| *id == spec.id)?;
+            let fitting = (round_trips * longest_ms).min(spec.bounds().1);
+            (value < fitting).then_some((spec, fitting))
+        };
+        self.params.iter().filter_map(too_short).collect()
+    }
+
     /// Returns the values and situations that conditions can name.
     pub fn vocabulary(&self) -> Vocabulary {
         self.any_world().vocabulary()
@@ -111,6 +129,7 @@ impl Session {
             nodes: self.world.node_frames(lens),
             flights: self.world.flight_frames(with_summaries),
             cuts: self.world.cut_links(),
+            regions: self.regions().cloned(),
             phases: self.world.phases(),
             overview: self
                 .world

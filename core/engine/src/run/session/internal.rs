@@ -60,9 +60,9 @@ impl Session {
         })
     }
 
-    /// Returns the groups of nodes that are interchangeable under the run's parameters.
+    /// Returns the groups of nodes that are interchangeable from step 0. In a given state or in regions, no nodes are.
     pub fn symmetric_nodes(&self) -> Vec<Vec<NodeId>> {
-        self.any_world().symmetric()
+        if self.given.is_empty() && self.regions().is_none() { self.any_world().symmetric() } else { vec![] }
     }
 
     /// Returns the node whose state the current step may have changed.

@@ -62,6 +62,8 @@ use store::Store;
 /// been run to. Equal recipes give equal results.
 pub struct Session {
     params: Params,
+    /// The rows of the given state.
+    given: Vec<String>,
     pub(crate) names: StoryNames,
     seed: u64,
     /// The revision that the run's recipes state, so that an old hand-in is still recognised after it has been opened.
@@ -108,6 +110,7 @@ impl Session {
         let mut session = Self {
             revision,
             params,
+            given: recipe.given.clone(),
             names: StoryNames::none(world.shared_roster()),
             seed: recipe.seed,
             world,

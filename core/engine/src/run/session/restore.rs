@@ -26,6 +26,8 @@ impl Session {
             params: self.params.changed().map(|(spec, value)| (spec.id.into(), value)).collect(),
             node_numbers: self.params.node_numbers().into(),
             names: self.names.for_recipe(),
+            given: self.given.clone(),
+            regions: self.regions().map(|map| map.regions.clone()).unwrap_or_default(),
             revision: self.revision,
             seed: self.seed,
             commands: branch.commands.clone(),

@@ -4,6 +4,7 @@ mod messages;
 mod questions;
 mod read;
 mod rows;
+mod runs;
 mod subjects;
 mod words;
 

@@ -117,7 +117,9 @@ impl Acceptors {
             Some(value) => format!("The highest ballot among {} has the value {value}.", self.named(members)),
             None => format!("No proposal was accepted by {}, so the proposer is free.", self.named(members)),
         };
-        Row::yes_or_no(title, true, reason).showing(names_marked(members))
+        Row::yes_or_no(title, true, reason)
+            .showing(names_marked(members))
+            .playing(self.proposal_run(members, value))
     }
 
     fn forced_value(&self, members: &[usize]) -> Option<&String> {

@@ -89,7 +89,7 @@ impl Acceptors {
     }
 
     /// Returns why no run leads to this state, with the cells that show it.
-    fn flaw(&self) -> Option<(String, Vec<(usize, usize)>)> {
+    pub(super) fn flaw(&self) -> Option<(String, Vec<(usize, usize)>)> {
         let decision = self.decision();
         self.acceptances().find_map(|(index, (ballot, value))| {
             let promisers = self.select(|own| {
@@ -171,6 +171,7 @@ impl Acceptors {
         let cells = [cells(members, &[NAME]), cells(binding.as_slice(), &[BALLOT, VALUE])].concat();
         Row::new(format!("With promises from {}", self.named(members)), verdict, reason)
             .showing(Evidence::Cells(cells))
+            .playing(self.proposal_run(members, None))
     }
 }
 

@@ -9,6 +9,7 @@ mod entries;
 mod last_entries;
 mod read;
 mod rows;
+mod runs;
 
 pub use read::read;
 

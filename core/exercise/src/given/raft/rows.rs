@@ -1,7 +1,7 @@
 //! The answers about some logs, in words.
 
 use super::election::Election;
-use super::{Fate, Flaw, Logs};
+use super::{Fate, Flaw, Logs, recency};
 use crate::given::{Cell, GivenState, distinct, majority_of};
 use crate::text::listed;
 use crate::{Evidence, Row};
@@ -25,7 +25,9 @@ impl Logs {
             };
             [election.name_cell(server)].into_iter().chain(log.iter().enumerate().map(cell)).collect()
         };
-        let elections = election.rows(|voter| vec![0, self.terms[voter].len()]);
+        let elections = election.rows(|voter| vec![0, self.terms[voter].len()]).into_iter().enumerate();
+        let elections =
+            elections.map(|(candidate, row)| row.playing(self.election_run(candidate, &self.down)));
         let rows = match self.flaw() {
             Some(flaw) => [self.flaw_row(flaw)].into_iter().chain(elections).collect(),
             None => {
@@ -124,7 +126,13 @@ impl Logs {
                  Otherwise an entry that is not committed can still be overwritten. Logs alone do not show which entries are committed."
             )
         };
-        let mut rows = vec![Row::new(SAFE, self.span(&safe), reason).showing(Evidence::Cells(safe))];
+        // The winner with the least up-to-date log shows best that the safe entries stay.
+        let weakest = (0..self.names.len())
+            .filter(|server| self.can_win(*server))
+            .min_by_key(|server| recency(&self.terms[*server]));
+        let run = weakest.and_then(|winner| self.election_run(winner, &[]));
+        let mut rows =
+            vec![Row::new(SAFE, self.span(&safe), reason).showing(Evidence::Cells(safe)).playing(run)];
         if let Some((position, term, rival)) = losses.into_iter().min() {
             let of_term = if self.commands.is_none() { format!(" of term {term}") } else { String::new() };
             let reason = format!(
@@ -139,7 +147,8 @@ impl Logs {
                     if undecided.is_empty() { "all remaining entries" } else { "the marked entries" },
                     reason,
                 )
-                .showing(Evidence::HarmedCells(unsafe_cells)),
+                .showing(Evidence::HarmedCells(unsafe_cells))
+                .playing(self.election_run(rival, &[])),
             );
         }
         if !undecided.is_empty() {

@@ -82,6 +82,7 @@ pub(super) const META: Meta = Meta {
         },
     ],
     params: Pbft::PARAMS,
+    timeouts: &[("request-timeout-ms", 3), ("view-change-timeout-ms", 3)],
     operations: OPERATIONS,
     messages: MESSAGES,
     rules: rules::ALL,

@@ -155,8 +155,11 @@ impl MultiPaxos {
             }
             return;
         }
-        let note =
-            if let Command::Client { call, .. } = open.command { call.into() } else { (&"a no-op").into() };
+        let note = match open.command {
+            Command::NoOp => (&"a no-op").into(),
+            Command::Client { call, .. } => call.into(),
+            Command::Given(_) => (&"a given command").into(),
+        };
         ctx.why(&rules::CHOSEN, [true], (slot, count, self.n, majority, ballot, note));
         ctx.mark_of(MarkKind::Decided, slot);
         ctx.decided(slot, &open.command);

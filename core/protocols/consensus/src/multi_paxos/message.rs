@@ -4,6 +4,7 @@ use super::machine::Call;
 use super::state::{Ballot, Slot};
 use playground_engine::id::NodeId;
 use playground_engine::messages;
+use playground_engine::protocol::given::NAME_LETTERS_MAX;
 use playground_engine::protocol::{Member, Payload};
 pub use playground_engine::toolkit::client::{ClientReply, ClientRequest, ReplyOutcome};
 use playground_engine::value::{Phrase, Say};
@@ -171,6 +172,25 @@ pub enum Command {
         /// The call.
         call: Call,
     },
+    /// A command of a given state. It has only a name, and changes nothing.
+    Given(Name),
+}
+
+/// The name of a given command, padded with zeros. Commands are copied often, so it needs no allocation.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub struct Name([u8; NAME_LETTERS_MAX]);
+
+impl Name {
+    /// Creates the name with the first letters of `text`, which must be ASCII.
+    pub(super) fn new(text: &str) -> Self {
+        Self(std::array::from_fn(|at| text.as_bytes().get(at).copied().unwrap_or(0)))
+    }
+}
+
+impl fmt::Display for Name {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(String::from_utf8_lossy(&self.0).trim_end_matches('\0'))
+    }
 }
 
 impl Command {
@@ -185,6 +205,7 @@ impl fmt::Display for Command {
         match self {
             Self::NoOp => write!(f, "no-op"),
             Self::Client { call, .. } => write!(f, "{call}"),
+            Self::Given(name) => write!(f, "{name}"),
         }
     }
 }
@@ -194,6 +215,7 @@ impl Say for Command {
         match self {
             Self::NoOp => "no-op".phrase(),
             Self::Client { call, .. } => call.phrase(),
+            Self::Given(name) => name.to_string().phrase(),
         }
     }
 }

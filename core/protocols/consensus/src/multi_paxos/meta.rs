@@ -66,6 +66,8 @@ pub(super) const META: Meta = Meta {
         },
     ],
     params: MultiPaxos::PARAMS,
+    timeouts: &[("election-timeout-min-ms", 2), ("election-timeout-max-ms", 4), ("request-timeout-ms", 3)],
+    given: Some(super::given::ROWS),
     operations: OPERATIONS,
     messages: MESSAGES,
     rules: rules::ALL,

@@ -71,6 +71,7 @@ mod anomalies;
 mod conditions;
 mod figure;
 mod ghost;
+mod given;
 mod learn;
 mod measures;
 pub mod message;
@@ -91,8 +92,9 @@ use message::{Msg, Vote};
 pub use meta::MultiPaxos;
 use playground_engine::id::NodeId;
 use playground_engine::param::Params;
+use playground_engine::protocol::given::Given;
 use playground_engine::protocol::{
-    Cast, Cell, Checks, Ctx, Meta, Nodes, Operation, Property, Protocol, Reads, Views, Words,
+    Cast, Cell, Checks, Ctx, GivenError, Meta, Nodes, Operation, Property, Protocol, Reads, Views, Words,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::client::{ClientRequest, ClientTimer, Clients, Serves};
@@ -257,6 +259,10 @@ impl Protocol for MultiPaxos {
         if let Node::Client(client) = state {
             self.asking().on_operation(ctx, client, operation);
         }
+    }
+
+    fn given(&self, rows: &[String]) -> Result<Given<Self>, GivenError> {
+        given::read(self, rows)
     }
 
     fn observe(&self, ghost: &mut Ghost, nodes: &Nodes<Self>, actor: NodeId) {

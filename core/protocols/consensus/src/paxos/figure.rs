@@ -3,7 +3,7 @@
 use super::Paxos;
 use super::annotations::{is_abandoned, latest_reuse, learned, subject_ballot};
 use super::message::{Ballot, Msg, Proposal};
-use super::state::{Phase, Proposer};
+use super::state::{AcceptorDisk, Phase, Proposer};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Past, Tone};
 use playground_engine::toolkit::role_set::RoleSet;
@@ -49,7 +49,7 @@ impl Paxos {
         let (shown, count) = (shown_ballots(past, &attempts), attempts.len());
         attempts.retain(|ballot, _| shown.contains(ballot));
 
-        let mut rows = vec![];
+        let mut rows = Vec::from_iter(given_promises(past));
         for (ballot, attempt) in &mut attempts {
             self.split_uses(past, *ballot, attempt);
         }
@@ -248,10 +248,13 @@ impl Paxos {
             ));
         }
         let subject = attempts.iter().find(|(ballot, _)| Some(**ballot) == subject_ballot(past));
+        // A given state shows only each acceptor's last proposal, so an earlier one may have been chosen.
+        let nothing =
+            if past.ghost.given.0.is_some() { "No choice is known yet." } else { "Nothing is chosen yet." };
         let Some((ballot, attempt)) = subject.or(attempts.last_key_value()) else {
-            return figure.concluding(
-                "Nothing is chosen yet. A value is chosen once a majority accepts it in one ballot.",
-            );
+            return figure.concluding(format!(
+                "{nothing} A value is chosen once a majority accepts it in one ballot."
+            ));
         };
         let (name, majority) = (past.nodes.say(*ballot), self.majority());
         let is_bound_by = |chosen: &Proposal| {
@@ -271,20 +274,18 @@ impl Paxos {
                 )
             }
             (None, _) if self.is_outbid(past, *ballot) => {
-                format!(
-                    "Nothing is chosen yet. Ballot {name} is pre-empted: a majority has promised a higher one."
-                )
+                format!("{nothing} Ballot {name} is pre-empted: a majority has promised a higher one.")
             }
             (None, Some((proposal, by))) => format!(
-                "Nothing is chosen yet. Ballot {name} proposes {}: {} accepted, {majority} needed.",
+                "{nothing} Ballot {name} proposes {}: {} accepted, {majority} needed.",
                 past.nodes.say(proposal.value),
                 by.count()
             ),
             (None, None) if is_abandoned(past, *ballot) => {
-                format!("Nothing is chosen yet. Ballot {name} has ended without a proposal.")
+                format!("{nothing} Ballot {name} has ended without a proposal.")
             }
             (None, None) => format!(
-                "Nothing is chosen yet. Phase 1 of ballot {name}: {} promised, {majority} needed.",
+                "{nothing} Phase 1 of ballot {name}: {} promised, {majority} needed.",
                 attempt.promises.len()
             ),
         };
@@ -318,6 +319,16 @@ fn shown_ballots(past: &Past<'_, Paxos>, attempts: &BTreeMap<Ballot, Attempt>) -
     }
     attempts.keys().rev().for_each(|ballot| show(*ballot, BALLOTS));
     shown
+}
+
+/// Returns the row with the promises of a given state, if the run began from one.
+fn given_promises(past: &Past<'_, Paxos>) -> Option<Row> {
+    let cell = |(acceptor, disk): (usize, &AcceptorDisk)| {
+        let ballot = past.nodes.say(("ballot ", disk.promised?));
+        Some((acceptor, GridCell::new(Look::Outline, "promised").toned(Tone::E).noting(ballot)))
+    };
+    let cells = past.ghost.given.0.as_ref()?.iter().enumerate().filter_map(cell);
+    Some(Row::new(Heading::new("given", "at the start"), cells))
 }
 
 fn heading(past: &Past<'_, Paxos>, ballot: Ballot, phase: String) -> Heading {

@@ -33,9 +33,18 @@ pub struct Ghost {
     acknowledged: Shown<u8>,
     /// Acceptors whose disks have lost confirmed writes. It is read only when a disk loses data, which no exploration tries.
     lost_data: Shown<RoleSet>,
+    /// The acceptors at step 0, if the run began from a given state. Only the figure needs them.
+    pub(super) given: Shown<Option<Arc<[AcceptorDisk]>>>,
 }
 
 impl Ghost {
+    /// Creates the ghost of a given state. Somebody has asked for the accepted values before the run.
+    pub(super) fn of_given(acceptors: &[AcceptorDisk]) -> Self {
+        let values = acceptors.iter().filter_map(|acceptor| Some(acceptor.accepted?.value));
+        let wished = values.fold(0, |wished, value| wished | 1 << value as u8);
+        Self { wished, given: Shown(Some(acceptors.into())), ..Self::default() }
+    }
+
     /// Records what `actor` did in the step that just ended.
     pub(super) fn observe(&mut self, paxos: &Paxos, nodes: &Nodes<Paxos>, actor: NodeId) {
         if let Some(proposer) = nodes.playing::<Proposer>(actor) {

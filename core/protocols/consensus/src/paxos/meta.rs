@@ -59,6 +59,7 @@ pub(super) const META: Meta = Meta {
         },
     ],
     params: Paxos::PARAMS,
+    given: Some(super::given::ROWS),
     operations: &[
         at_servers("propose", "Propose", &[ArgSpec::word::<Word>("value")]).of_kind(OperationKind::Write)
     ],

@@ -60,6 +60,7 @@ mod anomalies;
 mod conditions;
 mod figure;
 mod ghost;
+mod given;
 mod learner;
 pub mod message;
 mod meta;
@@ -75,7 +76,8 @@ use ghost::Ghost;
 use message::Msg;
 pub use meta::Paxos;
 use playground_engine::prelude::*;
-use playground_engine::protocol::{Part, Renaming};
+use playground_engine::protocol::given::Given;
+use playground_engine::protocol::{GivenError, Part, Renaming};
 use playground_engine::toolkit::role_set::RoleSet;
 use playground_engine::view::MessageLook;
 use state::{AcceptorDisk, Learner, Phase, Proposer, Timer};
@@ -170,6 +172,10 @@ impl Protocol for Paxos {
 
     fn cast(&self) -> Cast {
         Cast::new([(PROPOSER, self.proposers), (ACCEPTOR, self.n), (LEARNER, self.learners)])
+    }
+
+    fn given(&self, rows: &[String]) -> Result<Given<Self>, GivenError> {
+        given::read(self, rows)
     }
 
     fn observe(&self, ghost: &mut Ghost, nodes: &Nodes<Self>, actor: NodeId) {

@@ -138,7 +138,9 @@ impl Raft {
         }
         // Upon election: send an empty AppendEntries to each server (Figure 2). Missing entries are sent when the servers reply.
         self.send_to_all(ctx, s);
-        self.append_no_op(ctx, s);
+        if self.appends_no_op {
+            self.append_no_op(ctx, s);
+        }
     }
 
     /// Makes the server a follower in `term`, from any role (§5.1).

@@ -36,6 +36,8 @@ pub struct Ghost {
     history: ClientHistory,
     /// The writes acknowledged to clients. Only anomaly detectors need them, so the model checker, which has no clock, omits them.
     acknowledged: Acknowledged,
+    /// Whether the run began from given logs. Only the figure needs that, so it is excluded from the hash.
+    pub(super) has_given_logs: bool,
     /// The changes made by the last step. Recomputed at each step, and excluded from the hash.
     news: News,
 }
@@ -100,6 +102,11 @@ pub(super) enum LogChange {
 }
 
 impl Ghost {
+    /// Creates the ghost of a run that begins from given logs. Logs do not show which entries were committed, so none counts as committed.
+    pub(super) fn of_given_logs() -> Self {
+        Self { has_given_logs: true, ..Self::default() }
+    }
+
     /// Records what `actor` did in the step that just ended.
     pub(super) fn observe(&mut self, raft: &Raft, nodes: &Nodes<Raft>, actor: NodeId) {
         self.news.any = false;

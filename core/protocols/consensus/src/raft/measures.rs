@@ -80,9 +80,9 @@ pub(super) const MEASURES: &[Measure] = &[
         unit: Unit::Micros,
         text: "The time from the last fault at a leader until another was elected. The theory (thesis §9.3, plus the delay of the last \
                heartbeat) assumes that the leader crashes at a random moment between two heartbeats, all other servers are up, a share p \
-               of terms ends in a split vote, every message takes l (the current mean link delay), clients are idle, and pre-vote and \
-               check-quorum are off. It is shown for p up to 40 %, and for more than five members only with constant delays. A crash just \
-               after the leader has sent a message adds half a heartbeat interval.",
+               of terms ends in a split vote, every message takes l (the current mean link delay), clients are idle, a leader appends \
+               a no-op, and pre-vote and check-quorum are off. It is shown for p up to 40 %, and for more than five members only with \
+               constant delays. A crash just after the leader has sent a message adds half a heartbeat interval.",
         value: |run| run.takeover(),
         theory: Some(Theory {
             formula: "(Tmin + (Tmax − Tmin) / n + l) / (1 − p) + 2l − heartbeat / 2",

@@ -191,6 +191,8 @@ pub enum Command {
     },
     /// A new configuration (§6).
     Config(Config),
+    /// The command of an entry in a given log. It is not known, and changes nothing.
+    Given,
 }
 
 impl From<Command> for Value {
@@ -199,6 +201,7 @@ impl From<Command> for Value {
             Command::NoOp => Self::Word(&"a no-op"),
             Command::Client { call, .. } => Self::Call(call),
             Command::Config(_) => Self::Word(&"a membership change"),
+            Command::Given => Self::Word(&"an entry"),
         }
     }
 }
@@ -216,6 +219,7 @@ impl fmt::Display for Command {
             Self::NoOp => write!(f, "no-op"),
             Self::Client { call, .. } => write!(f, "{call}"),
             Self::Config(config) => write!(f, "{config}"),
+            Self::Given => write!(f, "given"),
         }
     }
 }

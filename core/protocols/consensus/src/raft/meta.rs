@@ -89,6 +89,8 @@ pub(super) const META: Meta = Meta {
         },
     ],
     params: Raft::PARAMS,
+    timeouts: &[("election-timeout-min-ms", 2), ("election-timeout-max-ms", 4), ("request-timeout-ms", 3)],
+    given: Some(super::given::ROWS),
     operations: OPERATIONS,
     messages: MESSAGES,
     rules: rules::ALL,
@@ -180,6 +182,16 @@ words! {
     }
 }
 
+words! {
+    /// How far a leader lowers nextIndex after a refusal (§5.3).
+    pub enum BackUp {
+        /// Past the follower's whole conflicting term, or to the end of its log: the paper's optimisation.
+        Term = "by term",
+        /// By one entry, as in Figure 2.
+        Entry = "by entry",
+    }
+}
+
 params! {
     /// Raft with its parameters read.
     pub struct Raft;
@@ -230,6 +242,10 @@ params! {
         "A new leader uses its commitIndex as the read index before it has committed an entry of its own term. Modelled on a bug reported in etcd in 2017.";
     twin keeps_stale_log breaks "logs-agree", "twin-stale-log", "Keep a stale log entry",
         "A follower that installs a snapshot keeps a conflicting entry at the snapshot’s last index, and is sent the snapshot again and again. Modelled on a bug reported in hashicorp/raft in 2026.";
+    flag appends_no_op = true, "no-op", "No-op of a new leader",
+        "A new leader appends an empty entry (§8). Without it, entries of earlier terms stay uncommitted, and ReadIndex waits, until the next write.";
+    choice back_up: BackUp, "back-up", "Lower nextIndex",
+        "After a refusal, a leader skips the follower’s whole conflicting term, or goes back one entry as in Figure 2 (§5.3).";
 }
 const _: () = assert!(PIECES == 8, "by default a snapshot is sent in one chunk");
 

@@ -96,6 +96,7 @@ mod disk;
 mod election;
 mod figure;
 mod ghost;
+mod given;
 mod measures;
 mod membership;
 pub mod message;
@@ -122,11 +123,12 @@ pub use playground_engine::toolkit::registers as machine;
 
 use figure::Cluster;
 use message::{Msg, PreVote};
-pub use meta::{Raft, Reads};
+pub use meta::{BackUp, Raft, Reads};
 use playground_engine::id::NodeId;
 use playground_engine::param::Params;
+use playground_engine::protocol::given::Given;
 use playground_engine::protocol::{
-    self, Cast, Checks, Ctx, Meta, Nodes, Operation, Property, Protocol, Views, Words,
+    self, Cast, Checks, Ctx, GivenError, Meta, Nodes, Operation, Property, Protocol, Views, Words,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::client::{ClientRequest, ClientTimer, Clients, Serves};
@@ -243,6 +245,10 @@ impl Protocol for Raft {
         }
         let disk = if let Disk::Server(disk) = durable { disk } else { ServerDisk::default() };
         Node::Server(self.start_server(ctx, disk))
+    }
+
+    fn given(&self, rows: &[String]) -> Result<Given<Self>, GivenError> {
+        given::read(self, rows)
     }
 
     fn durable(&self, state: &Node) -> Disk {

@@ -2,7 +2,7 @@
 
 use super::message::{AppendEntries, AppendEntriesReply, AppendOutcome, Command, Entries, Entry, Msg};
 use super::state::{Consistency, Index, Progress, Role, Server, Timer};
-use super::{Raft, rules, stale_log};
+use super::{BackUp, Raft, rules, stale_log};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::Ctx;
 use playground_engine::trace::MarkKind;
@@ -235,8 +235,8 @@ impl Raft {
         self.go_on_catching_up(ctx, s, from);
     }
 
-    /// A follower lacks the entry before those sent: go back past its whole conflicting term, or to its log's end (§5.3,
-    /// fast back-up).
+    /// A follower lacks the entry before those sent: go back by one entry, or else past its whole conflicting term or to
+    /// its log's end (§5.3).
     fn on_mismatch(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -252,7 +252,8 @@ impl Raft {
         if is_stale && prev_log_index + 1 == progress.next_index {
             return stale_log::back_up(ctx, progress, from, prev_log_index);
         }
-        let next = first_index.max(progress.match_index + 1);
+        let wanted = if self.back_up == BackUp::Entry { prev_log_index } else { first_index };
+        let next = wanted.max(progress.match_index + 1);
         // SUBTLE: an older refusal may overtake a newer one; nextIndex never goes up by a refusal, nor below what matches.
         let guards = [prev_log_index > progress.match_index, next < progress.next_index];
         let values = (from, next, progress.next_index, prev_log_index, progress.match_index);

@@ -86,7 +86,8 @@ pub(super) fn split_votes(setting: &Setting<'_>) -> Option<f64> {
 /// heartbeat and of the votes, and subtracts the time between that heartbeat and the crash.
 pub(super) fn time_to_elect(setting: &Setting<'_>) -> Option<f64> {
     // Commands restart the followers' timers between heartbeats, and with check-quorum a follower may ignore the first candidate.
-    if has_busy_clients(setting) || setting.is_on("check-quorum") {
+    // Without a no-op, measured times exceed the formula.
+    if has_busy_clients(setting) || setting.is_on("check-quorum") || !setting.is_on("no-op") {
         return None;
     }
     let n = members(setting);

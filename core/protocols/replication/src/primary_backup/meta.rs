@@ -80,6 +80,7 @@ pub(super) const META: Meta = Meta {
         },
     ],
     params: PrimaryBackup::PARAMS,
+    timeouts: &[("silence-ms", 2), ("request-timeout-ms", 3)],
     advice: &[Advice {
         param: "min-copies",
         is_so: |setting| {

@@ -73,6 +73,13 @@ impl Hash for Tombstones {
 }
 
 impl Ghost {
+    /// Creates the ghost of a given state, whose clients' answers must continue `history`.
+    pub(super) fn with_history(history: ClientHistory) -> Self {
+        let mut ghost = Self { history: history.clone(), ..Self::default() };
+        ghost.answers.history = history;
+        ghost
+    }
+
     /// Records the step that `actor` has just taken.
     pub(super) fn observe(&mut self, quorum: &Quorum, nodes: &Nodes<Quorum>, actor: NodeId) {
         self.history.forget_news();

@@ -92,6 +92,8 @@ pub(super) const META: Meta = Meta {
         },
     ],
     params: Quorum::PARAMS,
+    timeouts: &[("patience-ms", 2)],
+    given: Some(super::given::ROWS),
     operations: &[
         operation("put", "Write", &[KEY, number("value", 20)]),
         question("get", "Read", &[KEY]),

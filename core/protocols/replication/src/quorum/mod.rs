@@ -47,6 +47,7 @@ mod client;
 mod conditions;
 mod figure;
 mod ghost;
+mod given;
 mod message;
 mod meta;
 mod properties;
@@ -65,8 +66,9 @@ use playground_engine::id::NodeId;
 use playground_engine::measure::{Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::parts;
+use playground_engine::protocol::given::Given;
 use playground_engine::protocol::{
-    Cast, Cell, Checks, Gauge, Meta, Nodes, Property, Protocol, Reads, Role, Views, Words,
+    Cast, Cell, Checks, Gauge, GivenError, Meta, Nodes, Property, Protocol, Reads, Role, Views, Words,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::value::Say;
@@ -200,6 +202,10 @@ impl Protocol for Quorum {
     fn cast(&self) -> Cast {
         let stand_ins = if self.versions == Versions::Abd { 0 } else { self.stand_ins };
         Cast::new([(REPLICA, self.n), (STAND_IN, stand_ins), (CLIENT, self.clients)])
+    }
+
+    fn given(&self, rows: &[String]) -> Result<Given<Self>, GivenError> {
+        given::read(self, rows)
     }
 
     fn observe(&self, ghost: &mut Ghost, nodes: &Nodes<Self>, actor: NodeId) {

@@ -3,6 +3,7 @@
 use super::MARGIN;
 use super::card_size::CardSize;
 use super::geometry::Geometry;
+use super::region_areas::{self, RegionAreas};
 use super::reserved::{band_area, reserve};
 use super::roster::{Roster, Spot};
 use crate::geometry::{Point, Rect};
@@ -48,17 +49,21 @@ enum Plan {
     Hub,
 }
 
-/// Lays out the nodes in an area of `w` by `h` pixels. Returns the position and size of each node, in order of node id.
-pub(super) fn arrange(roster: &Roster, placement: Placement, w: f64, h: f64) -> Vec<Spot> {
+/// Lays out the nodes in an area of `w` by `h` pixels. Returns the position and size of each node, in order of node id,
+/// after the areas of the regions.
+pub(super) fn arrange(roster: &Roster, placement: Placement, w: f64, h: f64) -> (RegionAreas, Vec<Spot>) {
     // A phone has no room for the full margin.
     let margin = ((w.min(h) - 300.0) / 4.0).clamp(MARGIN + 2.0, 22.0);
     let mut stage = Rect { x: 0.0, y: 0.0, w, h }.grown(-margin);
     let unused = reserve(roster, band_area(roster, w, h), &mut stage);
+    if let Some(map) = &roster.regions {
+        return region_areas::arrange(roster, map, stage);
+    }
     let mut spots = largest_layout(&Cluster::of(roster, placement), stage, (w, h));
     for (index, spot) in unused {
         spots[index] = spot;
     }
-    spots
+    (RegionAreas::default(), spots)
 }
 
 /// Returns the layout with the largest cards that fits into `stage`, and in which no message of a large cluster passes under a card.

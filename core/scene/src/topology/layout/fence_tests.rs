@@ -2,7 +2,7 @@
 
 use super::fences::Fences;
 use super::geometry::Geometry;
-use super::regions::{Regions, links_within_sides};
+use super::voronoi::{Voronoi, links_within_sides};
 use crate::Subject;
 use crate::geometry::Point;
 use crate::topology::Placement;
@@ -64,7 +64,7 @@ fn check(frame: &Frame, geometry: &Geometry, context: &str) -> usize {
     let has = |from, to| frame.cuts.iter().any(|cut| (cut.from, cut.to) == (from, to));
     // A client that reaches several sides is in no side's area.
     let drawn_side =
-        |id: NodeId| fences.sides.side(id).and(fences.regions.side_at(geometry.spots[id.index()].center));
+        |id: NodeId| fences.sides.side(id).and(fences.voronoi.side_at(geometry.spots[id.index()].center));
     let ids = || frame.nodes.iter().map(|node| node.id);
     let mut fenced = 0;
     for (a, b) in ids().flat_map(|a| ids().map(move |b| (a, b))).filter(|(a, b)| geometry.is_linked(*a, *b)) {
@@ -79,7 +79,7 @@ fn check(frame: &Frame, geometry: &Geometry, context: &str) -> usize {
             let stop = fences.open_fraction(a, b, &lane);
             // A partition line may touch a card.
             assert!(
-                stop == 0.0 || fences.regions.side_at(lane.at(stop)) == drawn_side(a),
+                stop == 0.0 || fences.voronoi.side_at(lane.at(stop)) == drawn_side(a),
                 "{context}: {a:?} to {b:?}"
             );
             assert!(distance_to_fence(&fences, lane.at(stop)) < 60.0, "{context}: {a:?} to {b:?}");
@@ -165,7 +165,7 @@ fn a_message_sent_before_the_cut_also_stops_at_the_fence() {
         let geometry = stage(&frame, placement, 1440.0, 546.0);
         let fences = Fences::of(&frame, &geometry);
         let end = routes(&frame, &geometry, &fences, &vec![true; frame.flights.len()]).0[0].at(f64::INFINITY);
-        assert_eq!(fences.regions.side_at(end), fences.sides.side(sent.from));
+        assert_eq!(fences.voronoi.side_at(end), fences.sides.side(sent.from));
         assert!(distance_to_fence(&fences, end) < 40.0);
     }
 }
@@ -194,7 +194,7 @@ fn a_bundle_of_messages_of_cut_links_stops_at_the_fence() {
             let is_cut = frame.cuts.iter().any(|cut| (cut.from, cut.to) == (first.from, first.to));
             let route = bundle.route(first.from, &geometry);
             let end = route.at(f64::INFINITY);
-            let side = |at: Point| fences.regions.side_at(at);
+            let side = |at: Point| fences.voronoi.side_at(at);
             let is_home = side(end) == side(geometry.spots[first.from.index()].center);
             assert!(
                 !is_cut || is_home || distance_to_fence(&fences, end) < 20.0,
@@ -270,7 +270,7 @@ fn a_side_is_widened_around_a_link_that_would_cross_the_partition_line() {
     let nodes =
         Vec::from_iter(geometry.spots.iter().zip(&frame.nodes).map(|(spot, node)| (*spot, side(&node.name))));
     let crossings =
-        |regions: &Regions| links_within_sides(&nodes).iter().filter(|link| regions.is_left_by(link)).count();
-    let plain = Regions::of(&nodes, geometry.w, geometry.h);
+        |voronoi: &Voronoi| links_within_sides(&nodes).iter().filter(|link| voronoi.is_left_by(link)).count();
+    let plain = Voronoi::of(&nodes, geometry.w, geometry.h);
     assert_eq!([crossings(&plain), crossings(&plain.clone().with_corridors(&nodes))], [1, 0]);
 }

@@ -3,8 +3,8 @@
 //! A partition line is straight if a straight line can separate the sides. Otherwise it follows a Voronoi diagram of the nodes.
 
 use super::geometry::Geometry;
-use super::regions::{NODES_MAX, Regions};
 use super::sides::Sides;
+use super::voronoi::{NODES_MAX, Voronoi};
 use crate::Subject;
 use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
@@ -85,7 +85,7 @@ impl PartitionLine {
 pub struct Fences {
     /// The groups of nodes that can still talk to each other.
     pub(crate) sides: Sides,
-    pub(crate) regions: Regions,
+    pub(crate) voronoi: Voronoi,
     /// The SVG path data of the shaded area of each side of the partition, indexed by side. Empty for an unused index.
     pub(crate) side_areas: Vec<String>,
     pub(crate) lines: Vec<PartitionLine>,
@@ -133,14 +133,14 @@ impl Fences {
 
     /// Computes the lines between the sides of a partition, and the shaded area of each side.
     pub(crate) fn between(sides: Sides, geometry: &Geometry) -> Self {
-        let regions = if sides.is_partitioned {
+        let voronoi = if sides.is_partitioned {
             let nodes = sides.with_spots(&geometry.spots);
-            Regions::of(&nodes, geometry.w, geometry.h).with_corridors(&nodes)
+            Voronoi::of(&nodes, geometry.w, geometry.h).with_corridors(&nodes)
         } else {
-            Regions::default()
+            Voronoi::default()
         };
         let (mut side_areas, mut lines) = (Vec::<String>::new(), Vec::<PartitionLine>::new());
-        for (side, cell) in regions.cells(geometry.w, geometry.h) {
+        for (side, cell) in voronoi.cells(geometry.w, geometry.h) {
             let corners: Vec<Point> = cell.iter().map(|(corner, _)| *corner).collect();
             side_areas.resize(side_areas.len().max(side + 1), String::new());
             side_areas[side] += &PathData::polyline(&corners).0;
@@ -159,7 +159,7 @@ impl Fences {
                 }
             }
         }
-        let mut fences = Self { sides, regions, side_areas, lines, cut_marks: vec![] };
+        let mut fences = Self { sides, voronoi, side_areas, lines, cut_marks: vec![] };
         fences.label("partition", geometry);
         fences
     }
@@ -184,11 +184,11 @@ impl Fences {
         let mut seen = vec![];
         let mut pieces: BTreeMap<usize, Vec<&str>> = BTreeMap::new();
         for (node, spot) in frame.nodes.iter().zip(&geometry.spots) {
-            let site = self.regions.site_at(spot.center).filter(|site| !seen.contains(site));
+            let site = self.voronoi.site_at(spot.center).filter(|site| !seen.contains(site));
             let side =
-                self.sides.side(node.id).filter(|side| self.regions.side_at(spot.center) == Some(*side));
+                self.sides.side(node.id).filter(|side| self.voronoi.side_at(spot.center) == Some(*side));
             if let Some((side, site)) = side.zip(site) {
-                seen.extend(self.regions.piece(site, geometry.w, geometry.h));
+                seen.extend(self.voronoi.piece(site, geometry.w, geometry.h));
                 pieces.entry(side).or_default().push(&node.name);
             }
         }
@@ -215,7 +215,7 @@ impl Fences {
             |link| self.cut_marks.iter().find(|mark| mark.link == link).map_or(CutMark::AT, |mark| mark.at);
         let cut = if self.sides.parts(from, to) && !self.lines.is_empty() {
             let open =
-                fractions().take_while(|part| self.regions.side_at(lane.at(*part)) == self.sides.side(from));
+                fractions().take_while(|part| self.voronoi.side_at(lane.at(*part)) == self.sides.side(from));
             open.last().unwrap_or(0.0)
         } else if from > to && self.is_cut(to, from) {
             1.0 - mark_at((to, from))

@@ -4,6 +4,7 @@
 
 use super::MARGIN;
 use super::arrangement::arrange;
+use super::region_areas::RegionAreas;
 use super::reserved::band_area;
 use super::roster::{Roster, Spot};
 use crate::arrows::Arrow;
@@ -29,6 +30,8 @@ pub struct Geometry {
     pub spots: Vec<Spot>,
     /// The area of the part that is not simulated, if any.
     pub(crate) band: Option<Rect>,
+    /// The areas of the regions. There are none in a run without regions.
+    pub(crate) regions: RegionAreas,
     /// A cache of `(curve offset in pixels, message path)` for each ordered pair of nodes. Empty above `ROUTED_NODES_MAX` nodes.
     pub(super) lanes: Vec<OnceCell<(f64, Arrow)>>,
 }
@@ -41,13 +44,22 @@ impl Geometry {
 
     /// Lays out the nodes in an area of `w` by `h` pixels, drawing them as large as will fit.
     pub fn new(roster: &Roster, placement: Placement, w: f64, h: f64) -> Self {
-        Self { band: band_area(roster, w, h), ..Self::of_spots(arrange(roster, placement, w, h), w, h) }
+        let (regions, spots) = arrange(roster, placement, w, h);
+        Self { band: band_area(roster, w, h), regions, ..Self::of_spots(spots, w, h) }
     }
 
     /// Creates a layout of `w` by `h` pixels from the given node positions and sizes.
     pub(crate) fn of_spots(spots: Vec<Spot>, w: f64, h: f64) -> Self {
         let pairs = if spots.len() > ROUTED_NODES_MAX { 0 } else { spots.len() * spots.len() };
-        Self { w, h, zoom: 1.0, spots, band: None, lanes: vec![OnceCell::new(); pairs] }
+        Self {
+            w,
+            h,
+            zoom: 1.0,
+            spots,
+            band: None,
+            regions: RegionAreas::default(),
+            lanes: vec![OnceCell::new(); pairs],
+        }
     }
 
     /// Returns the same layout with a zoom factor.
@@ -63,6 +75,7 @@ impl Geometry {
             .iter()
             .map(Spot::outer)
             .chain(self.band)
+            .chain(self.regions.areas.iter().chain(&self.regions.caption).map(|(area, _)| *area))
             .all(|area| area.grown(MARGIN).is_inside(w, h));
         fits.then_some(Self { w, h, ..self })
     }
@@ -81,10 +94,11 @@ impl Geometry {
         a != b && [a, b].iter().any(|id| self.spots[id.index()].kind == MemberKind::Server)
     }
 
-    /// Returns whether `area` is inside the drawing and covers neither a node nor the band.
+    /// Returns whether `area` is inside the drawing and covers no node, no text of the regions and not the band.
     pub(crate) fn is_free(&self, area: &Rect) -> bool {
         area.grown(2.0).is_inside(self.w, self.h)
             && self.band.is_none_or(|band| !band.overlaps(area))
+            && !self.regions.text_boxes().any(|text| text.overlaps(area))
             && !self.spots.iter().any(|spot| spot.outer().grown(2.0).overlaps(area))
     }
 

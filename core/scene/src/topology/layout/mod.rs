@@ -9,10 +9,13 @@ mod fence_tests;
 pub(super) mod fences;
 pub(super) mod geometry;
 mod lanes;
-mod regions;
+pub(super) mod region_areas;
+#[cfg(test)]
+mod region_tests;
 mod reserved;
 pub(super) mod roster;
 pub(super) mod sides;
+mod voronoi;
 
 /// Minimum margin at the edge of the drawing, in pixels.
 pub(super) const MARGIN: f64 = 8.0;

@@ -4,7 +4,9 @@ use super::card_size::CardSize;
 use crate::geometry::{Point, Rect};
 use crate::{Font, node_name};
 use playground_engine::id::NodeId;
+use playground_engine::regions::RegionMap;
 use playground_engine::view::{Arrangement, Frame, MemberKind, TopologyPlace};
+use std::sync::Arc;
 
 /// The input to a cluster's layout: each node's kind and tier, and the arrangement that the protocol asks for.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -15,6 +17,8 @@ pub struct Roster {
     /// The rows that the protocol asks for. Unless empty, they replace the tiers and the arrangement.
     pub(super) rows: Vec<Vec<NodeId>>,
     pub(super) unused: Vec<NodeId>,
+    /// The regions, if the run has any. They replace all of the above but the members.
+    pub(super) regions: Option<Arc<RegionMap>>,
     /// Whether a band under the nodes shows a part that is not simulated.
     pub(super) has_band: bool,
     pub(super) place: TopologyPlace,
@@ -29,7 +33,8 @@ impl Roster {
             members: frame.nodes.iter().map(|node| (node.kind, node.band)).collect(),
             arrangement: frame.annotations.arrangement,
             rows: frame.annotations.rows.clone(),
-            unused: frame.annotations.unused.clone(),
+            unused: if frame.regions.is_some() { vec![] } else { frame.annotations.unused.clone() },
+            regions: frame.regions.clone(),
             has_band: frame.annotations.unsimulated.is_some(),
             place,
             name_width: node_name::widest(frame.nodes.iter().map(|node| &node.name), Font::SMALL.bold())

@@ -148,6 +148,7 @@ pub(in crate::raft) fn message_label(msg: &Msg) -> String {
         Msg::AppendEntries(msg) => match &msg.entries[..] {
             [] => "heartbeat".into(),
             [Entry { command: Command::Config(_), .. }] => "append members".into(),
+            [Entry { command: Command::Given, .. }] => "append 1 entry".into(),
             [entry] => format!("append {}", entry.command),
             entries => format!("append {} entries", entries.len()),
         },

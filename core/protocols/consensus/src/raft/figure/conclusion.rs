@@ -178,6 +178,11 @@ impl Cluster<'_> {
                 None => format!("{id} won term {term}, but no longer leads."),
             };
         }
+        let is_untouched = |id| self.disk(id).is_some_and(|disk| disk.voted_for.is_none());
+        let ghost = self.past.ghost;
+        if ghost.has_given_logs && ghost.last_led_term() == Term(0) && self.raft.servers().all(is_untouched) {
+            return "The logs are given. They do not show which entries were committed.".into();
+        }
         let counts = self.running().filter_map(|(id, s)| {
             let (votes, what) = match s.role {
                 Role::Candidate(votes) if s.disk.current_term == term => (votes, "votes"),

@@ -5,6 +5,7 @@ use crate::raft::message::{Command, Entry};
 use crate::raft::state::{Config, Index, Leader, Role, Server, ServerDisk, ServerSet};
 use crate::raft::view::role_word;
 use playground_engine::id::NodeId;
+use playground_engine::toolkit::log::Log;
 use playground_engine::toolkit::pictures::{blamed, new_harm};
 use playground_engine::view::figure::grid::{GridCell, Heading, Look};
 use playground_engine::view::figure::logs::{LogRow, Logs};
@@ -30,19 +31,35 @@ impl Cluster<'_> {
 
         let mut logs = Logs::default();
         logs.focus = self.past.subject.number("index").or(loss.map(|(_, index)| index));
-        logs.indices =
-            Logs::window(1..last + 2, logs.focus, INDICES_MAX.min(ENTRIES_MAX / self.raft.n as u64));
+        logs.is_given = self.past.ghost.has_given_logs;
+        logs.divergence = self.divergence();
+        logs.indices = logs.part_of(1..last + 2, INDICES_MAX.min(ENTRIES_MAX / self.raft.n as u64));
         logs.fact_titles = if has_configs { vec!["voted for", "voters"] } else { vec!["voted for"] };
         logs.rows = servers().map(|id| self.row(id, &logs.indices, has_configs, &losers)).collect();
         logs.rows.extend(
             loss.and_then(|(id, _)| self.disk(id)).map(|disk| self.committed_row(&logs.indices, disk)),
         );
-        let figure =
-            Figure::new("The log of each server", FigureBody::Logs(logs)).about(self.past.subject.clone());
+        let title = if self.past.ghost.has_given_logs {
+            "The terms in each server’s log"
+        } else {
+            "The log of each server"
+        };
+        let figure = Figure::new(title, FigureBody::Logs(logs)).about(self.past.subject.clone());
         match self.harm(loss).or_else(|| new_harm(self.past.example(), self.past.step)) {
             Some(harm) => figure.warning(harm),
             None => figure.concluding(self.conclusion()),
         }
+    }
+
+    /// Returns the first index at which two servers have different entries.
+    fn divergence(&self) -> Option<Index> {
+        let logs = || self.raft.servers().filter_map(|id| Some(&self.disk(id)?.log));
+        let longest = logs().max_by_key(|log| log.last_index())?;
+        let first_difference = |log: &Log<Entry>| {
+            Some(log.common_prefix(longest) + 1)
+                .filter(|index| log.get(*index).is_some() && longest.get(*index).is_some())
+        };
+        logs().filter_map(first_difference).min()
     }
 
     /// Builds the row of server `id`. An entry that replaces a committed entry is red if the server has committed it too,
@@ -115,12 +132,12 @@ impl Cluster<'_> {
     }
 
     /// Returns the index and label of the first committed entry, from index `from` on, that server `id` has replaced.
-    /// Skips no-ops.
+    /// Skips no-ops and given entries.
     pub(super) fn replaced_command(&self, id: NodeId, from: Index) -> Option<(Index, String)> {
         let (disk, committed) = (self.disk(id)?, self.committed_disk());
         (from..=disk.log.last_index()).find_map(|index| {
             let command = &committed.log.get(index)?.command;
-            let is_replaced = !matches!(command, Command::NoOp) && self.differs(disk, index);
+            let is_replaced = !matches!(command, Command::NoOp | Command::Given) && self.differs(disk, index);
             is_replaced.then(|| (index, self.label(&committed, index, command)))
         })
     }
@@ -154,11 +171,13 @@ impl Cluster<'_> {
         }
         for index in indices.clone() {
             let Some(Entry { term, command }) = disk.log.get(index) else { continue };
-            let text = self.label(disk, index, command);
-            cells.push((
-                index,
-                GridCell::new(look(index), text).toned(tone(*term)).noting(format!("term {term}")),
-            ));
+            // Given entries have no known commands, so such a run shows only terms, as the paper's Figure 7 does.
+            let cell = match self.past.ghost.has_given_logs {
+                true => GridCell::new(look(index), term.to_string()),
+                false => GridCell::new(look(index), self.label(disk, index, command))
+                    .noting(format!("term {term}")),
+            };
+            cells.push((index, cell.toned(tone(*term))));
         }
         cells
     }

@@ -102,6 +102,23 @@ scenarios! { list ALL;
         run at most 100 ms
     ";
 
+    "figure-7-given" = "Figure 7, from given logs",
+        [("n", 7), ("clients", 0), SLOW, SLOW_MAX, ("heartbeat-ms", 1_000), ("back-up", 1)] seed 7 given [
+            "1 1 1 4 4 5 5 6 6 6",
+            "1 1 1 4 4 5 5 6 6",
+            "1 1 1 4",
+            "1 1 1 4 4 5 5 6 6 6 6",
+            "1 1 1 4 4 5 5 6 6 6 7 7",
+            "1 1 1 4 4 4 4",
+            "1 1 1 2 2 2 3 3 3 3 3",
+        ],
+        "The run begins with the paper’s logs: n2 to n7 are its followers (a) to (f). n1 wins term 8, and lowers nextIndex by one \
+         entry for each refusal. Once the logs match, the follower’s later entries are replaced."
+        ends "All seven logs are the same: followers drop what conflicts with the leader’s and copy the rest.", "
+        fire n1 election timeout
+        until committed everywhere
+    ";
+
     "figure-7" = "Figure 7: six logs reconciled",
         [("n", 7), ("clients", 5), SLOW, SLOW_MAX, ("heartbeat-ms", 500), ("request-timeout-ms", 60_000)] seed 7,
         "n1 is a candidate in term 8; n2 to n7 are the paper’s followers (a) to (f). They have missing entries, extra entries, or \

@@ -11,7 +11,7 @@ const DIRECTIONS: u8 = 72;
 pub(super) const NODES_MAX: usize = 15;
 /// The number of intervals into which a border is divided for a path along that border.
 const PATH_STEPS: u8 = 6;
-/// Two cells look like one region if their common edge has this length, in pixels.
+/// Two cells look like one area if their common edge has this length, in pixels.
 const PATH_WIDTH_MIN: f64 = 30.0;
 
 /// The most nodes among which a side is widened around its links.
@@ -22,22 +22,22 @@ const LINK_STEPS: u8 = 8;
 /// A Voronoi diagram that divides the drawing among the sides of a network partition.
 /// Holds `(Voronoi site, side index)` pairs, and is empty if there is no partition.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub(crate) struct Regions(Vec<(Point, usize)>);
+pub(crate) struct Voronoi(Vec<(Point, usize)>);
 
 /// A vertex of a Voronoi cell, and the partition side of the neighbouring cell along the edge to the next vertex (`None` at the border).
 pub(super) type Corner = (Point, Option<usize>);
 
-impl Regions {
+impl Voronoi {
     /// Divides a drawing of `w` by `h` among the sides of a partition, given each node's position and side.
     /// Uses one straight line if possible, and otherwise a Voronoi cell around each node.
     pub(super) fn of(nodes: &[(Spot, usize)], w: f64, h: f64) -> Self {
         Self::straight(nodes).unwrap_or_else(|| {
             let sites = nodes.iter().map(|(spot, side)| (spot.outer().center(), *side));
-            let regions = Self(sites.chain(middle_site(nodes)).collect());
+            let voronoi = Self(sites.chain(middle_site(nodes)).collect());
             let clients = (0..nodes.len()).filter(|index| nodes[*index].0.kind == MemberKind::Client);
             clients
                 .filter(|_| nodes.len() <= NODES_MAX)
-                .fold(regions, |regions, client| regions.bridged(nodes, client, w, h))
+                .fold(voronoi, |voronoi, client| voronoi.bridged(nodes, client, w, h))
         })
     }
 
@@ -50,7 +50,7 @@ impl Regions {
         let paths = (0..4).filter_map(|index| {
             self.with_path(nodes, client, [corners[index], corners[(index + 1) % 4]], (w, h))
         });
-        paths.min_by_key(|regions| regions.0.len()).unwrap_or(self)
+        paths.min_by_key(|voronoi| voronoi.0.len()).unwrap_or(self)
     }
 
     /// Gives points on `border` to the side of `client`, nearest first, until the client is joined to a server of that side.
@@ -67,14 +67,14 @@ impl Regions {
             (0..=PATH_STEPS).map(|step| border[0].lerp(border[1], f64::from(step) / f64::from(PATH_STEPS))),
         );
         sites.sort_by(|a, b| a.distance(start).total_cmp(&b.distance(start)));
-        let mut regions = self.clone();
+        let mut voronoi = self.clone();
         for site in sites {
-            regions.0.push((site, side));
-            if !regions.taken_corners(self, nodes).is_empty() {
+            voronoi.0.push((site, side));
+            if !voronoi.taken_corners(self, nodes).is_empty() {
                 return None;
             }
-            if regions.joins(nodes, client, w, h) {
-                return Some(regions);
+            if voronoi.joins(nodes, client, w, h) {
+                return Some(voronoi);
             }
         }
         None
@@ -94,16 +94,16 @@ impl Regions {
             return self;
         }
         let links = links_within_sides(nodes);
-        let crossings = |regions: &Self| links.iter().filter(|link| regions.is_left_by(link)).count();
-        links.iter().fold(self, |regions, link| {
-            if !regions.is_left_by(link) {
-                return regions;
+        let crossings = |voronoi: &Self| links.iter().filter(|link| voronoi.is_left_by(link)).count();
+        links.iter().fold(self, |voronoi, link| {
+            if !voronoi.is_left_by(link) {
+                return voronoi;
             }
-            let mut wider = Self([&regions.0[..], link].concat());
+            let mut wider = Self([&voronoi.0[..], link].concat());
             // A corner that the link would take from its node becomes a site, so the line runs between the two.
-            wider.0.extend(wider.taken_corners(&regions, nodes));
-            let is_better = crossings(&wider) < crossings(&regions) && !link_touches_other_side(link, nodes);
-            if is_better { wider } else { regions }
+            wider.0.extend(wider.taken_corners(&voronoi, nodes));
+            let is_better = crossings(&wider) < crossings(&voronoi) && !link_touches_other_side(link, nodes);
+            if is_better { wider } else { voronoi }
         })
     }
 
