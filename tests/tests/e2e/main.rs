@@ -40,6 +40,7 @@ mod narration;
 mod navigation;
 mod npm_package;
 mod offline;
+mod own_cluster;
 mod phone;
 mod pointer_input;
 mod presenting;

@@ -4,6 +4,7 @@
 
 use super::network::NetworkForm;
 use super::params::ParamsForm;
+use super::regions::RegionsForm;
 use super::scenarios::is_open;
 use crate::components::verdict_icon::property_title;
 use crate::playback::params::value_of;
@@ -20,6 +21,10 @@ pub fn Chooser() -> Html {
     let twins = run.entry.meta.twins;
     html! {
         <div class="choice-body">
+            <section>
+                <h2>{ "Regions" }</h2>
+                <RegionsForm />
+            </section>
             <section>
                 <h2>{ "Parameters" }</h2>
                 <ParamsForm />

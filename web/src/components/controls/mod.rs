@@ -10,6 +10,7 @@ mod network;
 mod params;
 mod picture_choice;
 mod playback_row;
+mod regions;
 mod scenarios;
 mod transport;
 

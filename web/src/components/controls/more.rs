@@ -2,14 +2,17 @@
 
 use super::branch::BranchSelect;
 use super::playback_row::{ThemeButton, rewind_buttons};
+use super::regions::three_regions;
 use super::{PictureChoice, ScenarioList};
 use crate::playback::LARGE_CLUSTER_NODES;
 use crate::playback::speed::Speed;
 use crate::state::{
-    DialogKind, LayoutAction, Placement, RunAction, SettingsAction, is_compact, is_plain_simulator,
-    use_dispatcher, use_layout, use_query, use_run, use_settings,
+    DialogKind, Dispatcher, LayoutAction, Placement, RunAction, RunState, SettingsAction, is_compact,
+    is_plain_simulator, use_dispatcher, use_layout, use_query, use_run, use_settings,
 };
 use crate::ui::{Button, Icon, Menu, Select, SelectProps};
+use playground_engine::recipe::Recipe;
+use playground_engine::regions::Regions;
 use playground_engine::tour::Tour;
 use yew::prelude::*;
 
@@ -44,6 +47,9 @@ pub(super) fn MoreControls(&MoreControlsProps { is_full }: &MoreControlsProps) -
                     { "All notation" }
                 </button>
             }
+            if run.is_live() && may_replace_run && !run.entry.meta.timeouts.is_empty() {
+                { regions_toggle(&run, &dispatcher) }
+            }
             if is_full {
                 <BranchSelect />
             }
@@ -65,6 +71,18 @@ pub(super) fn MoreControls(&MoreControlsProps { is_full }: &MoreControlsProps) -
     }
 }
 
+/// Renders the button that places a live cluster in three regions, or in one data centre again. Setup has the details.
+fn regions_toggle(run: &RunState, dispatcher: &Dispatcher) -> Html {
+    let has_regions = run.frame.regions.is_some();
+    let regions = if has_regions { Regions::default() } else { three_regions() };
+    html! {
+        <button type="button" class="button" aria-pressed={has_regions.to_string()}
+            onclick={dispatcher.callback(RunAction::Rerun(Recipe { regions, ..run.recipe.start() }))}>
+            { "Regions" }
+        </button>
+    }
+}
+
 /// The buttons for the main picture, the space-time diagram under the picture, the placement of the nodes, and the theme.
 #[component]
 fn ViewSettings() -> Html {
@@ -83,8 +101,10 @@ fn ViewSettings() -> Html {
                     onclick={dispatcher.callback(LayoutAction::ToggleSpacetime)}>
                     { "Space-time below" }
                 </button>
-                <Button class="placement" icon={Icon::Placement} label={placement}
-                    onclick={dispatcher.callback(SettingsAction::SetPlacement(other_placement))} />
+                if run.frame.regions.is_none() {
+                    <Button class="placement" icon={Icon::Placement} label={placement}
+                        onclick={dispatcher.callback(SettingsAction::SetPlacement(other_placement))} />
+                }
             }
             <ThemeButton />
         </>

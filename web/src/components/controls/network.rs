@@ -12,7 +12,7 @@ use playground_engine::recipe::Recipe;
 use playground_engine::time::MS;
 use yew::prelude::*;
 
-/// The latency distributions on offer, with their labels.
+/// The latency distributions on offer, with their labels. The first is the default.
 const LATENCIES: [(&str, Shape); 6] = [
     ("10 – 20 ms", Shape::Uniform { min_us: ms(10), max_us: ms(20) }),
     ("15 ms, constant", Shape::Constant { us: ms(15) }),
@@ -45,7 +45,7 @@ pub fn NetworkForm() -> Html {
                 />
             }
             if permissions.offers_fault(ActionKind::Links) {
-                { latency_row(&profile.latency, on_latency) }
+                { latency_row(&profile.latency, run.frame.regions.is_some(), on_latency) }
                 { percent_row("Loss", "network-loss", profile.loss_permille, &on_loss) }
                 { percent_row("Duplicates", "network-copies", profile.duplicate_permille, &on_copies) }
                 <Checkbox label="FIFO links (no reordering)" checked={profile.fifo} on_change={on_fifo} />
@@ -70,9 +70,15 @@ fn profile_at(recipe: &Recipe, step: u64) -> LinkProfile {
 }
 
 /// Renders the list of latencies. A latency that is not on offer gets an extra option.
-fn latency_row(latency: &Latency, on_change: Callback<Latency>) -> Html {
+///
+/// With regions, the default latency stands for none, and any other is added to the distance.
+fn latency_row(latency: &Latency, has_regions: bool, on_change: Callback<Latency>) -> Html {
     let selected = LATENCIES.iter().position(|(_, shape)| latency.0 == [(1, *shape)]);
-    let mut options = SelectOption::numbered(LATENCIES.map(|(label, _)| label));
+    let mut labels = LATENCIES.map(|(label, _)| label);
+    if has_regions {
+        labels[0] = "none";
+    }
+    let mut options = SelectOption::numbered(labels);
     if selected.is_none() {
         options.insert(0, SelectOption::new("", "set by the scenario"));
     }
@@ -84,7 +90,7 @@ fn latency_row(latency: &Latency, on_change: Callback<Latency>) -> Html {
     };
     html! {
         <div class="row">
-            <span>{ "Latency" }</span>
+            <span>{ if has_regions { "Added latency" } else { "Latency" } }</span>
             <Select label="Latency of every link" {options} {value} {on_change} />
         </div>
     }

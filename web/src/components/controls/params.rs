@@ -53,7 +53,7 @@ impl Draft {
 
     /// Returns the settings with the typed node numbers, or the reason why the protocol of `run` refuses them.
     fn checked(&self, run: &RunState) -> Result<Recipe, String> {
-        let mut start = Recipe { params: self.settings.params.clone(), ..Recipe::of(run.entry.meta) };
+        let mut start = Recipe { node_numbers: vec![], ..self.settings.start() };
         if !self.numbers.trim().is_empty() {
             start.reset_param(node_numbers::SIZE);
             start.node_numbers = node_numbers::parse(&self.numbers)

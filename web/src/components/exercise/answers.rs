@@ -1,7 +1,8 @@
 //! The table of an exercise's answers, of which one is shown in the picture.
 
+use super::play::PlayButton;
 use crate::components::panel::worker_failure;
-use crate::state::{Phase, TaskHandle, use_task};
+use crate::state::{Phase, TaskHandle, use_query, use_task};
 use crate::worker::jobs::AnswerExercise;
 use playground_exercise::{Evidence, Exercise, Kind, ReadError, Row};
 use std::rc::Rc;
@@ -28,6 +29,8 @@ pub(crate) struct Answers {
     pub shown: Option<Row>,
     rows: Rc<Vec<Row>>,
     text: String,
+    /// Whether the page may offer a way to another page.
+    may_leave: bool,
     choice: UseStateHandle<Choice>,
     task: TaskHandle<AnswerExercise>,
 }
@@ -58,7 +61,7 @@ pub(crate) fn use_answers(kind: Kind, text: &str, is_wanted: bool) -> Answers {
         };
         chosen.or_else(|| rows.get(exercise.main_row(&rows)?).cloned())
     });
-    Answers { exercise, shown, rows, text: key.1, choice, task }
+    Answers { exercise, shown, rows, text: key.1, may_leave: !use_query().hides_links, choice, task }
 }
 
 impl Answers {
@@ -117,15 +120,21 @@ impl Answers {
         }
     }
 
-    /// Renders the reason for the row that is shown.
+    /// Renders the reason for the row that is shown, and the button that plays it.
     pub(crate) fn reason(&self) -> Html {
+        let run = self.shown.as_ref().and_then(|row| row.run.clone()).filter(|_| self.may_leave);
         html! {
-            <div class="exercise-reason" role="status">
-                if let Some(row) = &self.shown {
-                    <h2>{ &row.title }{ if row.verdict.is_empty() { "" } else { ": " } }{ verdict(row) }</h2>
-                    <p class={classes!(is_in_picture(row).then_some("hidden"))}>{ &row.reason }</p>
+            <>
+                <div class="exercise-reason" role="status">
+                    if let Some(row) = &self.shown {
+                        <h2>{ &row.title }{ if row.verdict.is_empty() { "" } else { ": " } }{ verdict(row) }</h2>
+                        <p class={classes!(is_in_picture(row).then_some("hidden"))}>{ &row.reason }</p>
+                    }
+                </div>
+                if let Some(text) = run {
+                    <PlayButton key={text.clone()} text={text.clone()} />
                 }
-            </div>
+            </>
         }
     }
 }

@@ -3,6 +3,7 @@
 pub(super) mod answers;
 mod figure;
 pub(super) mod picture;
+mod play;
 pub(super) mod practice;
 
 pub use figure::ExerciseFigure;

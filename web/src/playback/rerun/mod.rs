@@ -41,7 +41,7 @@ impl From<OpenError> for RerunError {
 
 /// Reruns a paused run with other parameter overrides.
 ///
-/// If one of the protocol's switches changes, commands keep their times; for any other parameter they keep their step numbers.
+/// If the regions or one of the protocol's switches change, commands keep their times; for any other parameter they keep their step numbers.
 ///
 /// # Errors
 /// The parameters are invalid, or the new run is too long for a link.
@@ -54,9 +54,15 @@ pub fn rerun(run: &Run, settings: &Recipe) -> Result<Rerun, RerunError> {
         let message = "Started a new run, because the nodes have changed.".into();
         return Ok(Rerun { run: Run::open(&start, Some(0))?, message, is_by_time: false });
     }
-    let changes_switch = meta.params.iter().any(|spec| meta.switches.contains(&spec.id) && is_changed(spec));
+    let changes_regions = settings.regions != run.recipe.regions;
+    let changes_switch = changes_regions
+        || meta.params.iter().any(|spec| meta.switches.contains(&spec.id) && is_changed(spec));
     let changes = meta.params.iter().filter(|spec| is_changed(spec));
-    let changes: Vec<_> = changes.map(|spec| describe_value(spec, value_of(spec, settings))).collect();
+    let mut changes: Vec<_> = changes.map(|spec| describe_value(spec, value_of(spec, settings))).collect();
+    changes.extend(
+        changes_regions
+            .then(|| if settings.regions.0.is_empty() { "one data centre" } else { "these regions" }.into()),
+    );
     let changes = if changes.is_empty() { "the same settings".into() } else { changes.join(" and ") };
     let original = original_recipe(run);
     let timed =

@@ -390,6 +390,8 @@ fn find_scenario(entry: &'static Entry, recipe: &Recipe) -> Option<(&'static Sce
         recipe.seed == scenario.seed
             && params.eq(scenario.params.iter().copied())
             && recipe.node_numbers == scenario.node_numbers
+            && recipe.given == scenario.given
+            && recipe.regions.0.is_empty()
     };
     entry.scenarios.iter().filter(has_same_setup).find_map(|scenario| {
         let played = entry.scenario(scenario.id).ok()?.without_empty_start().session;

@@ -288,6 +288,7 @@ fn use_test(
         params: params.collect(),
         node_numbers: run.recipe.node_numbers.clone(),
         names: run.recipe.names.clone(),
+        regions: run.recipe.regions.clone(),
         ..Recipe::of(run.entry.meta)
     });
     let layout = use_layout();
