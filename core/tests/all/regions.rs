@@ -130,6 +130,7 @@ fn a_mistake_is_refused_at_its_place() {
         "region West: n1\nregion East: n1-n2",
         "regions West, west",
         "regions West, leader",
+        "region US East: n1",
         "name n1 West\nregion West",
         "regions a1, b1, d1, e1, f1, g1, h1",
         "round trip 70 ms",
@@ -143,6 +144,7 @@ fn a_mistake_is_refused_at_its_place() {
         line 3, column 14: n1 is in West already
         line 2, column 15: a region can't be named “west”: a region has that name already
         line 2, column 15: a region can't be named “leader”: that is a role
+        line 2, column 8: a region can't be named “US East”: wanted 1 to 16 ASCII letters, digits and dashes, beginning with a letter
         line 3, column 8: a region can't be named “West”: a node has that name already
         line 2, column 33: a run has at most 6 regions
         line 2, column 12: a round trip needs regions, such as “regions North, West, East”

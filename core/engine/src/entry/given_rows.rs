@@ -62,7 +62,8 @@ impl<'a> GivenRows<'a> {
             if let Some(node) =
                 cast.node_with_original_name(&original).filter(|_| !row.name.eq_ignore_ascii_case(&original))
             {
-                cast.add_name(node, row.name).map_err(|why| row.place.error(why))?;
+                let error = |why| row.place.error(format!("row {number} is for {original}, and {why}"));
+                cast.add_name(node, row.name).map_err(error)?;
             }
         }
         Ok(())

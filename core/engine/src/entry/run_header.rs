@@ -111,18 +111,23 @@ impl<'a> Header<'a> {
 
     /// Reads the line `given` or one of its rows, and returns whether it is such a line.
     fn given_state(&mut self, words: &mut Words<'a>) -> Result<bool, ParseError> {
+        let entry = self.entry;
+        let is_row = |text: &str| {
+            !text.is_empty()
+                && entry.begin(&Recipe { given: vec![text.into()], ..Recipe::of(entry.meta) }).is_ok()
+        };
         if let Some(given) = &mut self.given {
+            // No command ends in a digit, so `S2 1 1` can only be meant as a row.
+            let lacks_colon = |(name, text): (&str, &str)| {
+                name.ends_with(|last: char| last.is_ascii_digit()) && is_row(text)
+            };
+            if words.rest().split_once(char::is_whitespace).is_some_and(lacks_colon) {
+                return Err(words.place().error(format!("wanted a colon after {}", quoted(words.peek()))));
+            }
             return given.takes_row(words);
         }
-        self.given = GivenRows::begin(self.entry.meta, words)?;
-        let is_row = |(_, text): (&str, &str)| {
-            !text.is_empty()
-                && self
-                    .entry
-                    .begin(&Recipe { given: vec![text.into()], ..Recipe::of(self.entry.meta) })
-                    .is_ok()
-        };
-        if self.given.is_none() && split_row(words).is_some_and(is_row) {
+        self.given = GivenRows::begin(entry.meta, words)?;
+        if self.given.is_none() && split_row(words).is_some_and(|(_, text)| is_row(text)) {
             return Err(words.place().error("wanted a line “given” before the rows of a given state"));
         }
         Ok(self.given.is_some())

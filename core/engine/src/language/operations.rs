@@ -169,9 +169,9 @@ fn arg(cast: &Cast, arg: &'static ArgSpec, words: &mut Words<'_>) -> Result<Arg,
         return Ok(Arg::Value(arg.words_from + at as u64));
     }
     // A word that views replace, such as Paxos's `apple`, can be typed as it is shown.
-    let is_shown_next = |word: &&str| {
-        cast.node_with_original_name(word).is_none() && words.takes(&cast.story.rename_text(word))
-    };
+    let shown = |word: &&str| cast.story.rename_text(word);
+    let is_shown_next =
+        |word: &&str| cast.node_with_original_name(word).is_none() && words.takes(&shown(word));
     if let Some(at) = arg.words.iter().position(is_shown_next) {
         return Ok(Arg::Value(arg.words_from + at as u64));
     }
@@ -191,7 +191,7 @@ fn arg(cast: &Cast, arg: &'static ArgSpec, words: &mut Words<'_>) -> Result<Arg,
     }
     let numbers =
         if arg.is_written() { format!("a whole number up to {}, ", arg.max) } else { String::new() };
-    let choices = if declared.is_empty() { arg.words } else { declared };
-    let hint = did_you_mean(words.peek(), choices.iter().copied());
+    let choices = Vec::from_iter(if declared.is_empty() { arg.words } else { declared }.iter().map(shown));
+    let hint = did_you_mean(words.peek(), choices.iter().map(String::as_str));
     Err(words.wanted(&format!("{}: {numbers}{}", arg.id, choices.join(", "))).with_hint(&hint))
 }

@@ -75,7 +75,11 @@ impl Cast {
 
     fn read_region_name(&self, regions: &mut Regions, words: &mut Words<'_>) -> Result<(), ParseError> {
         let place = words.place();
-        self.add_region(regions, words.take().trim_end_matches(':')).map_err(|why| place.error(why))
+        // All words before a colon are meant as the name, as in `region US East: n1`.
+        let name = words.rest().split_once(':').map_or(words.peek(), |(name, _)| name.trim_end());
+        self.add_region(regions, name).map_err(|why| place.error(why))?;
+        words.take();
+        Ok(())
     }
 
     fn add_region(&self, regions: &mut Regions, name: &str) -> Result<(), String> {

@@ -81,6 +81,14 @@ impl<'a> Row<'a> {
         if self.takes(word) { Ok(()) } else { Err(self.wanted(&quoted(word))) }
     }
 
+    /// Reads the comma between two parts of a row. Returns `false` if the row ends instead.
+    ///
+    /// # Errors
+    /// Another word comes next.
+    pub fn continues(&mut self) -> Result<bool, String> {
+        if self.is_at_end() { Ok(false) } else { self.expect(",").map(|()| true) }
+    }
+
     /// Reads the next word with `read`. `what` describes the words that `read` accepts.
     ///
     /// # Errors

@@ -66,6 +66,7 @@ fn each_declared_example_is_a_row() {
 fn a_mistake_is_refused_at_its_line() {
     let texts = [
         "raft\ngiven\nS1: 1 2\nS2: 1 x",
+        "raft\ngiven\nS1: 1 2\nS2 1",
         "raft\ngiven\nS1: 1 2 1",
         "raft\ngiven\nS1: 1 1 3\nS2: 1 2 3",
         "raft\ngiven\nleader: 1",
@@ -86,16 +87,17 @@ fn a_mistake_is_refused_at_its_line() {
     let error = |text: &str| format!("{}\n", parse(&format!("protocol {text}")).err().expect(text));
     expect![[r#"
         line 4, column 1: wanted a term from 1 to 999999, not “x”: a row has the terms of the entries in a server’s log, or “empty”, as in “S2: 1 1 2”
+        line 4, column 1: wanted a colon after “S2”
         line 3, column 1: terms never fall within a log, but term 1 follows term 2: a row has the terms of the entries in a server’s log, or “empty”, as in “S1: 1 1 2”
         line 2, column 1: the given state already breaks log-matching: the logs of S1 and S2 both have an entry of term 3 at index 3, but differ before it
-        line 3, column 1: n1 can't be named “leader”: that is a role
-        line 3, column 1: n1 can't be named “n2”: a node has that name already
+        line 3, column 1: row 1 is for n1, and n1 can't be named “leader”: that is a role
+        line 3, column 1: row 1 is for n1, and n1 can't be named “n2”: a node has that name already
         line 3, column 1: the given state has 2 rows, so n must be at least 2
         line 2, column 1: the given state has no row: each line after “given” has the terms of the entries in a server’s log, or “empty”, as in “n1: 1 1 2”
         line 2, column 7: wanted the end of the line, not “S1:”: each line after “given” has the terms of the entries in a server’s log, or “empty”, as in “n1: 1 1 2”
         line 2, column 1: wanted a line “given” before the rows of a given state
         line 2, column 1: PBFT cannot begin from a given state
-        line 3, column 1: wanted the end of the row, not “accepted”: a row has an acceptor’s promised ballot, its accepted ballot and value, both, or “empty”, as in “A1: promised 3, accepted (2, x)”
+        line 3, column 1: wanted “,”, not “accepted”: a row has an acceptor’s promised ballot, its accepted ballot and value, both, or “empty”, as in “A1: promised 3, accepted (2, x)”
         line 3, column 1: wanted a ballot such as 3, or 3.1 for round 3 of one of the 2 proposers, not “1.3”: a row has an acceptor’s promised ballot, its accepted ballot and value, both, or “empty”, as in “A1: promised 3, accepted (2, x)”
         line 2, column 1: the given state already breaks one-value-per-ballot: x and y are both proposed in ballot 1
         line 2, column 1: the given state already breaks chosen-value-stays: x is chosen in ballot 1, and y is proposed in the higher ballot 2
@@ -219,4 +221,10 @@ fn a_narrow_figure_of_given_logs_shows_terms_and_where_they_diverge() {
     assert_eq!(logs.part_of(logs.indices.clone(), 6), 2..8);
     let text = write(find("raft").unwrap(), &session.recipe(), 0).unwrap();
     assert!(text.lines().count() <= 15, "{text}");
+}
+
+#[test]
+fn an_unknown_value_is_refused_with_the_given_ones() {
+    let error = parse("protocol paxos\ngiven\nA1: accepted (1, x)\np1 proposes z").err().unwrap();
+    assert!(error.to_string().contains(": x, banana, "), "{error}");
 }

@@ -56,7 +56,10 @@ pub(super) fn RegionsForm() -> Html {
                 { count_buttons(&map.regions, &on_change) }
                 { round_trip_table(&map.regions, &on_change) }
                 if !large_cluster::is_needed(&run.frame) {
-                    <div class="region-choices">{ for run.frame.nodes.iter().map(|node| node_choice(&run, map, node, &on_change)) }</div>
+                    <fieldset>
+                        <legend>{ "Region of each node" }</legend>
+                        <div class="region-choices">{ for run.frame.nodes.iter().map(|node| node_choice(&run, map, node, &on_change)) }</div>
+                    </fieldset>
                 }
             }
         </div>

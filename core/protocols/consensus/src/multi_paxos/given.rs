@@ -37,7 +37,7 @@ fn disk(row: &mut Row<'_>) -> Result<ServerDisk, String> {
     let has_promise = row.takes("promised");
     if has_promise {
         disk.promised = ballot(row)?;
-        if !row.takes(",") {
+        if !row.continues()? {
             return Ok(disk);
         }
     }

@@ -47,7 +47,7 @@ pub(super) fn read(paxos: &Paxos, rows: &[String]) -> Result<Given<Paxos>, Given
 
 fn acceptor<'a>(paxos: &Paxos, row: &mut Row<'a>) -> Result<Typed<'a>, String> {
     let promised = row.takes("promised").then(|| ballot(paxos, row)).transpose()?;
-    if promised.is_some() && !row.takes(",") {
+    if promised.is_some() && !row.continues()? {
         return Ok(Typed { promised, accepted: None });
     }
     if !row.takes("accepted") {
