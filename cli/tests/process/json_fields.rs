@@ -28,6 +28,7 @@ const EXAMPLES: [(&str, &[&str]); 16] = [
             "raft/leader-crash --seeds 0..1000000000000 --measure recovery --shard 1/2 --time-limit 1ns",
             "chord --measure hops --theory-only --set bits=160 --vary n=1024",
             "raft/leader-crash --seeds 0..2 --measure recovery",
+            "raft/leader-crash --seeds 0..2",
         ],
     ),
     (

@@ -37,6 +37,16 @@ fn a_leader_crashes_under_a_hundred_seeds() {
 }
 
 #[test]
+fn without_a_measure_the_table_has_the_mean_of_each_measure_for_each_client() {
+    let sweep = "raft --set clients=2 --set client-load-ms=200 --seeds 0..4";
+    let (table, writes) = (swept(sweep), swept(&format!("{sweep} --measure write-latency-p50")));
+    assert_eq!((&table["runs"], &table["groups"]), (&json!(4), &json!(["c1", "c2"])));
+    let row = &table["measures"][0];
+    assert_eq!((&row["id"], &row["mean"]), (&writes["measure"], &writes["mean"]));
+    assert_eq!(row["by_group"].as_array().unwrap().len(), 2);
+}
+
+#[test]
 fn shards_are_the_sweep_in_parts_and_their_histograms_add_up() {
     let sweep = "paxos --set proposers=1 --seeds 3..20 --measure time-until-known";
     let whole = swept(sweep);
@@ -87,7 +97,7 @@ fn unusable_input_is_one_line_that_says_what_was_wanted() {
         ("", "sweep wants the slug of a protocol"),
         ("raft2", "there is no protocol “raft2”: wanted one of raft"),
         ("raft --measure recovery", "sweep wants --seeds A..B"),
-        ("raft --seeds 0..9", "sweep wants --measure ID"),
+        ("raft --theory-only", "--theory-only wants --measure ID"),
         ("raft --seeds 9..9 --measure recovery", "--seeds wants A..B with A below B, not “9..9”"),
         ("raft --seeds 9 --measure recovery", "--seeds wants A..B with A below B, not “9”"),
         (

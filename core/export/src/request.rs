@@ -69,6 +69,8 @@ pub enum Subject {
     SpaceTime,
     /// The topology beside the main figure, as in an embedded run.
     Embed,
+    /// The latency of each client up to one step, with its outages and the faults.
+    Latency,
 }
 
 /// The format of a file.

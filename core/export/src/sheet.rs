@@ -56,6 +56,11 @@ impl Sheets {
         title: String,
         steps: RangeInclusive<u64>,
     ) -> Result<Self, Error> {
+        if options.subject == Subject::Latency {
+            session.seek(*steps.end());
+            let why = "there is no chart of latencies: it needs answered requests, from at most nine clients";
+            session.latency_chart().ok_or_else(|| Error::new(why))?;
+        }
         let trace =
             (options.subject == Subject::SpaceTime).then(|| Trace::read(&mut session, steps)).transpose()?;
         let annotations = trace.as_ref().map(|trace| {
@@ -94,6 +99,9 @@ impl Sheets {
         } else if self.options.subject == Subject::Embed {
             let marked = topology::concerned_nodes(&self.session.findings(), &frame);
             rows.push(compact::still(&all_figures, &marked, &canvas));
+        } else if self.options.subject == Subject::Latency {
+            let chart = self.session.latency_chart();
+            rows.extend(chart.map(|chart| figures::plot::draw(&chart.plot(), width, canvas.height)));
         } else if own.is_empty() {
             let charts = if all_figures.is_empty() { self.charts() } else { vec![] };
             rows.push(self.topology(&canvas));
@@ -145,6 +153,9 @@ impl Sheets {
 
     /// Returns what happens in the current step; nothing for a diagram of a whole range.
     fn sentence(&mut self, frame: &Frame) -> String {
+        if self.options.subject == Subject::Latency {
+            return "The latency of each client’s latest request. Handlers and disks take no time.".into();
+        }
         let series = self.options.pictured_steps();
         let Some(mut step) = frame.last.clone().filter(|_| self.diagram.is_none() || series.is_some()) else {
             return String::new();

@@ -14,6 +14,7 @@ pub mod grade;
 pub mod history;
 pub mod lab;
 pub mod likelihood;
+pub mod metrics;
 pub mod module;
 pub mod protection;
 pub mod questions;

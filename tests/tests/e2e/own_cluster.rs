@@ -62,3 +62,25 @@ fn a_live_cluster_is_placed_in_regions_gets_fitting_timeouts_and_loses_a_region(
         says(page, ".stage-box .regions", "200 ms")
     });
 }
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_cluster_in_regions_is_measured_under_a_steady_load_and_its_chart_is_saved() {
+    Visit::wide().plain().manual_clock().run("region-metrics", "#quorum/live", |page| {
+        ready(page)?;
+        click_text(page, "button", "More")?;
+        click_text(page, "button[aria-pressed]", "Regions")?;
+        says(page, ".stage-box .regions", "West")?;
+        page.key("m")?;
+        click_text(page, ".measures button", "Add a steady load")?;
+        // Each region has one of the three replicas, so a quorum of two takes one round trip between regions.
+        page.advance_until(
+            "return document.querySelector('.metrics tbody tr')?.textContent === 'Latency of writes, median' + '70 ms'.repeat(4)",
+        )?;
+        says(page, ".metrics thead", "West")?;
+        axe(page)?;
+        let chart = page.download(|page| click_text(page, ".metrics button", "Save as SVG"))?;
+        assert!(chart.ends_with("quorum-latency.svg") && std::fs::read_to_string(chart)?.contains("<svg"));
+        Ok(())
+    });
+}

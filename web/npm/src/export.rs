@@ -34,6 +34,7 @@ enum ExportPicture {
     Figure,
     Topology,
     SpaceTime,
+    Latency,
 }
 
 /// Every step of a range, or its first, its last, and those at which the page's “Next event” stops.
@@ -132,6 +133,7 @@ impl ExportOptions {
         let subject = match (&self.picture, format.is_picture()) {
             (Some(ExportPicture::Figure), _) | (None, true) => Subject::Figure,
             (Some(ExportPicture::Topology), _) => Subject::Topology,
+            (Some(ExportPicture::Latency), _) => Subject::Latency,
             (Some(ExportPicture::SpaceTime), _) | (None, false) => Subject::SpaceTime,
         };
         let options = Options {

@@ -27,6 +27,7 @@ mod explore;
 mod export;
 mod history;
 mod inspect;
+mod metrics;
 mod open;
 mod program;
 mod protocols;

@@ -207,6 +207,10 @@ export const exact = {
   },
   catalogue: () => catalogue().filter(({ slug }) => slug === "primary-backup"),
   measures: () => open(LINK).measures(),
+  metrics: () => {
+    const run = open("protocol quorum\nwith r 1, clients 3, client-load-ms 200, client-reads 50\nregions North, West, East\nrun 2 s\nopen here");
+    return [run.metrics().rows[0], run.metrics({ seeds: 3 }).markdown.split("\n")];
+  },
   systems: () => initPrograms().then(() => catalogue().map(({ slug }) => slug)),
   situations: () => catalogue().flatMap(({ situations }) => situations.filter(({ condition }) => condition === "there is a split vote")),
   questions: () => questions("raft").map(({ id }) => id),

@@ -41,8 +41,8 @@ const STEPS: [(&str, Steps, &str); 2] = [
 
 /// Write a run as pictures, an animation, a Mermaid diagram, a ShiViz log or an HTML tag
 ///
-/// A picture shows the system's own figure (--figure), the topology (--stage), or else the space-time diagram. An export holds at
-/// most 2000 steps and 200 pictures; choose part of a longer run with --from and --to.
+/// A picture shows the system's own figure (--figure), the topology (--stage), the latencies (--latency), or else the space-time
+/// diagram. An export holds at most 2000 steps and 200 pictures; choose part of a longer run with --from and --to.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct Export {
@@ -60,6 +60,9 @@ pub(crate) struct Export {
     /// Draw the topology
     #[arg(long)]
     stage: bool,
+    /// Draw the latency of each client over time, with outages and faults; by default to the end of the run
+    #[arg(long, conflicts_with_all = ["figure", "stage"])]
+    latency: bool,
     /// The step of the figure or topology; by default the one at which the run opens
     #[arg(long, value_name = "STEP", value_parser = values::step, conflicts_with_all = ["from", "to", "steps"])]
     at: Option<u64>,
@@ -100,7 +103,9 @@ impl Export {
         {
             opened = opened.without_empty_start();
         }
-        if !options.has_range() {
+        if self.latency && !options.has_range() {
+            options.last = self.at;
+        } else if !options.has_range() {
             if self.at.is_none() {
                 run.note_unused_lines(&opened, console);
             }
@@ -149,6 +154,10 @@ impl Export {
         let subject = match (self.figure, self.stage) {
             (true, _) => Subject::Figure,
             (_, true) => Subject::Topology,
+            _ if self.latency && format == Format::Html => {
+                return Err(error!("a tag cannot show --latency: choose SVG, PNG or PDF"));
+            }
+            _ if self.latency => Subject::Latency,
             _ if format == Format::Html => Subject::Embed,
             _ => Subject::SpaceTime,
         };

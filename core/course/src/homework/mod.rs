@@ -57,6 +57,7 @@ pub use held::Held;
 pub use input::{Choice, Column, File, Input, Purpose, Refusal, Source, check_folder_size};
 pub use list::{Platform, Student};
 pub use marks::Import;
+pub use output::write_csv;
 pub use overview::{TaskResult, TaskStatus};
 pub use plan::{Assignment, Plan, Replayer};
 pub use results::{Answer, Mark, Results, Subject, Totals, Verdict};

@@ -67,7 +67,7 @@ impl Results {
 }
 
 /// Returns the rows as CSV, with formulas escaped and control characters replaced. All rows must have the same length.
-pub(super) fn write_csv(rows: Vec<Vec<String>>, delimiter: u8) -> String {
+pub fn write_csv(rows: Vec<Vec<String>>, delimiter: u8) -> String {
     let mut writer =
         WriterBuilder::new().delimiter(delimiter).terminator(Terminator::CRLF).from_writer(vec![]);
     for row in rows {

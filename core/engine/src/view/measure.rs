@@ -1,7 +1,10 @@
 //! Measures of a run.
 
-use super::Curve;
+use super::figure::plot::{self, LineKind, Plot};
+use super::{Axis, Curve};
 use crate::base::quantity::Unit;
+use crate::base::time::Time;
+use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 
 /// The measures of a run up to its current step.
@@ -30,6 +33,8 @@ pub struct MeasureView {
     pub formula: &'static str,
     /// The value of the formula for the run's parameters.
     pub theory: Option<f64>,
+    /// Whether all protocols with client commands have this measure.
+    pub is_common: bool,
     /// The names of the disturbances in the run.
     pub(crate) disturbances: Vec<&'static str>,
 }
@@ -43,6 +48,51 @@ impl MeasureView {
                 format!("The formula does not cover a run with these parameters and {}.", names.join(" and "))
             }
         })
+    }
+}
+
+/// The measures of the clients in one region, or of one client.
+#[derive(Debug, Clone, PartialEq)]
+pub struct GroupMeasures {
+    /// The name of the region or the client.
+    pub name: String,
+    /// The id and value of each measure that depends only on the commands of clients.
+    pub values: Vec<(&'static str, Option<f64>)>,
+}
+
+impl GroupMeasures {
+    /// Returns the value of the measure `id`, or `None` if a group has no such measure.
+    pub fn value_of(&self, id: &str) -> Option<&Option<f64>> {
+        self.values.iter().find(|(own, _)| *own == id).map(|(_, value)| value)
+    }
+}
+
+/// The latency of each client's commands over time.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LatencyChart {
+    /// The end of the time axis.
+    pub now: Time,
+    /// A curve for each client that has been answered, or has waited too long.
+    pub curves: Vec<Curve>,
+    /// The latency at which a curve stands while its client has no service, if any client has had none.
+    pub outage_level: Option<i64>,
+    /// The name and time of each fault and repair.
+    pub faults: Vec<(String, i64)>,
+}
+
+impl LatencyChart {
+    /// Returns the chart as a plot.
+    pub fn plot(&self) -> Plot {
+        let mut plot = Plot::over_time(Time(0), self.now, Axis::new("latency", Unit::Micros));
+        plot.lines.extend(self.curves.iter().map(|curve| plot::Line {
+            label: curve.label.clone(),
+            points: curve.points.clone(),
+            kind: LineKind::Measured,
+        }));
+        plot.limits.extend(self.outage_level.map(|level| ("no service".into(), level)));
+        // The names of the faults need room above the curves.
+        plot.extent.extend(self.outage_level.map(|level| (0, level + level / 10)));
+        Plot { events: self.faults.clone(), ..plot }
     }
 }
 

@@ -32,6 +32,13 @@ pub struct Request {
     pub seeds: Range<u64>,
 }
 
+impl Request {
+    /// Returns the settings of each run, apart from its seed.
+    pub fn start(&self) -> Recipe {
+        overridden(self.run.start(), &self.overrides)
+    }
+}
+
 /// A sweep of all measures. A slice is one seed, and the progress is the number of seeds played.
 pub struct Sweep {
     plan: Plan,
@@ -47,10 +54,10 @@ impl Task for Sweep {
     type Report = Report;
 
     fn start(catalogue: Catalogue, request: Request) -> Result<Self, String> {
-        let Request { run, overrides, seeds } = request;
+        let (start, Request { run, seeds, .. }) = (request.start(), request);
         let entry = catalogue.entry_of(&run).map_err(|error| error.to_string())?;
         let source = if run.length == 0 { Source::idle() } else { Source::commands(entry, &run)? };
-        let plan = Plan::new(entry, overridden(run.start(), &overrides), source, None)?;
+        let plan = Plan::new(entry, start, source, None)?;
         let report = plan.empty_report(seeds.end.saturating_sub(seeds.start));
         Ok(Self { plan, seeds, report })
     }

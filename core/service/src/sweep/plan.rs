@@ -1,11 +1,11 @@
 //! What a sweep plays under each seed, and what it measures.
 
-use super::report::{Measure, Report};
+use super::report::Report;
 use playground_analysis::sweep::{Interventions, Played};
 use playground_engine::entry::Entry;
 use playground_engine::recipe::Recipe;
 use playground_engine::script::{Note, RunText, did_you_mean};
-use playground_engine::view::MeasureView;
+use playground_engine::view::{GroupMeasures, MeasureView};
 use playground_program::Catalogue;
 
 /// The run of a sweep and its measures. Threads can share it.
@@ -14,6 +14,8 @@ pub struct Plan {
     start: Recipe,
     source: Source,
     measures: Vec<MeasureView>,
+    /// The regions or clients that are also measured separately. A sweep of one measure has none.
+    groups: Vec<GroupMeasures>,
 }
 
 impl Plan {
@@ -28,8 +30,9 @@ impl Plan {
         measure: Option<&str>,
     ) -> Result<Self, String> {
         let slug = entry.meta.slug;
-        let session = entry.open(&start);
-        let mut measures = session.map_err(|error| error.to_string())?.measures().values;
+        let session = entry.open(&start).map_err(|error| error.to_string())?;
+        let mut measures = session.measures().values;
+        let groups = if measure.is_none() { session.measures_by_group() } else { vec![] };
         if let Some(id) = measure {
             let known: Vec<_> = measures.iter().map(|measure| measure.id).collect();
             if known.is_empty() {
@@ -41,12 +44,12 @@ impl Plan {
             })?;
             measures = vec![measures.swap_remove(index)];
         }
-        Ok(Self { entry, start, source, measures })
+        Ok(Self { entry, start, source, measures, groups })
     }
 
     /// Returns the report before the first of `runs_planned` runs.
     pub fn empty_report(&self, runs_planned: u64) -> Report {
-        Report::new(runs_planned, self.measures.iter().map(Measure::new).collect())
+        Report::new(runs_planned, &self.measures, &self.groups)
     }
 
     /// Plays one seed, and adds it to a report of this plan.
@@ -54,7 +57,8 @@ impl Plan {
         let start = Recipe { seed, ..self.start.clone() };
         match (self.source.play)(self.entry, start) {
             Ok((Played { session, left_out }, notes)) => {
-                report.add_run(seed, &session.measures().values, left_out);
+                let groups = if self.groups.is_empty() { vec![] } else { session.measures_by_group() };
+                report.add_run(seed, &session.measures().values, &groups, left_out);
                 for note in notes {
                     report.add_note(note.line, seed, format!("{}, seed {seed}, {note}", self.source.name));
                 }

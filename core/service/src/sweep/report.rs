@@ -3,7 +3,7 @@
 use super::tally::Tally;
 use crate::text::{counted, grouped};
 use playground_engine::measure::Unit;
-use playground_engine::view::MeasureView;
+use playground_engine::view::{GroupMeasures, MeasureView};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -16,6 +16,8 @@ pub struct Report {
     pub runs: u64,
     /// The measures, in the protocol's order.
     pub measures: Vec<Measure>,
+    /// The regions or clients that are also measured separately.
+    pub groups: Vec<String>,
     /// Warnings about script lines that did not take full effect, by line number. Each holds the lowest affected seed and its message.
     notes: BTreeMap<u32, (u64, String)>,
     /// The least seed that could not be played, and why.
@@ -23,8 +25,10 @@ pub struct Report {
 }
 
 impl Report {
-    pub(super) fn new(runs_planned: u64, measures: Vec<Measure>) -> Self {
-        Self { runs_planned, runs: 0, measures, notes: BTreeMap::new(), failure: None }
+    pub(super) fn new(runs_planned: u64, measures: &[MeasureView], groups: &[GroupMeasures]) -> Self {
+        let measures = measures.iter().map(|view| Measure::new(view, groups)).collect();
+        let groups = groups.iter().map(|group| group.name.clone()).collect();
+        Self { runs_planned, runs: 0, measures, groups, notes: BTreeMap::new(), failure: None }
     }
 
     /// Returns whether every seed has been played.
@@ -61,6 +65,7 @@ impl Report {
         for (own, other) in self.measures.iter_mut().zip(other.measures) {
             own.tally.add(other.tally);
             own.seeds.extend(other.seeds);
+            own.by_group.iter_mut().zip(other.by_group).for_each(|(own, other)| own.add(other));
         }
         other.notes.into_iter().for_each(|(line, (seed, note))| self.add_note(line, seed, note));
         if let Some((seed, reason)) = other.failure {
@@ -68,12 +73,21 @@ impl Report {
         }
     }
 
-    pub(super) fn add_run(&mut self, seed: u64, measured: &[MeasureView], left_out: u64) {
+    pub(super) fn add_run(
+        &mut self,
+        seed: u64,
+        measured: &[MeasureView],
+        groups: &[GroupMeasures],
+        left_out: u64,
+    ) {
         self.runs += 1;
         for measure in &mut self.measures {
             let reading = measured.iter().find(|reading| reading.id == measure.id);
             measure.tally.record(seed, reading, left_out);
             measure.seeds.extend(reading.and_then(|reading| reading.value).map(|_| seed));
+            for (tally, group) in measure.by_group.iter_mut().zip(groups) {
+                tally.record_value(group.value_of(&measure.id).copied().flatten());
+            }
         }
     }
 
@@ -118,10 +132,14 @@ pub struct Measure {
     pub tally: Tally,
     /// The seed of each of the tally's values.
     pub seeds: Vec<u64>,
+    /// Whether all systems with client requests have this measure.
+    pub is_common: bool,
+    /// Its values for each of the report's groups. Empty if the measure describes only the whole system.
+    pub by_group: Vec<Tally>,
 }
 
 impl Measure {
-    pub(super) fn new(view: &MeasureView) -> Self {
+    fn new(view: &MeasureView, groups: &[GroupMeasures]) -> Self {
         let (id, title, text) = (view.id.into(), view.title.into(), view.text.to_string());
         Self {
             id,
@@ -131,6 +149,12 @@ impl Measure {
             unit: view.unit,
             tally: Tally::default(),
             seeds: vec![],
+            is_common: view.is_common,
+            by_group: groups
+                .iter()
+                .filter_map(|group| group.value_of(view.id))
+                .map(|_| Tally::default())
+                .collect(),
         }
     }
 }

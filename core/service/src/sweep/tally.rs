@@ -37,6 +37,12 @@ impl Tally {
         });
     }
 
+    /// Adds the value of one run, for which there is no theory.
+    pub(super) fn record_value(&mut self, value: Option<f64>) {
+        self.runs += 1;
+        self.values.extend(value.map(|value| shift(value, 3)));
+    }
+
     /// Adds the runs of other seeds.
     pub fn add(&mut self, other: Self) {
         self.runs = self.runs.saturating_add(other.runs);

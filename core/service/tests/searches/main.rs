@@ -3,6 +3,7 @@
 mod compare;
 mod find;
 mod likelihood;
+mod metrics;
 mod protection;
 mod shorten;
 mod sweep;

@@ -183,7 +183,7 @@ pub(super) const MEASURES: Task = Task {
 pub(super) const SWEEP: Task = Task {
     start: |page| click_text(page, ".sweep .button", "Run with many seeds"),
     panel: ".sweep",
-    result: (".sweep:has(.primary) .swept", "Copy as CSV"),
+    result: (".sweep:has(.primary) .swept", "Copy values as CSV"),
 };
 
 pub(super) const COMPARISON: Task = Task {

@@ -11,7 +11,7 @@ use crate::ui::Section;
 use playground_engine::view::{Panel, Tint};
 use playground_scene::geometry::{Point, Rect};
 use playground_scene::path::{PathData, px};
-pub use series::SeriesFigure;
+pub use series::{PlotFigure, series_figure};
 use yew::prelude::*;
 
 /// The width of a chart in SVG units. Intervals and graphs are scaled to the width of their panel.
@@ -28,7 +28,7 @@ pub struct ChartProps {
 #[component]
 pub fn Chart(ChartProps { panel }: &ChartProps) -> Html {
     let (title, figure) = match panel {
-        Panel::Series(view) => (view.title, html! { <SeriesFigure series={view.clone()} /> }),
+        Panel::Series(view) => (view.title, series_figure(view)),
         Panel::Spans(view) => (view.title, spans::draw(view).render(view.told())),
         Panel::Graph(view) => (view.title, graph::draw(view).render(view.told())),
         _ => return Html::default(),

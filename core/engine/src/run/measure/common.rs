@@ -24,8 +24,15 @@ pub fn common(meta: &Meta) -> impl Iterator<Item = &'static Measure> {
 /// The measure that only protocols with a leader have.
 const RECOVERY: &str = "recovery";
 
+/// Returns whether a common measure depends only on the commands of clients, and so has a value for any group of clients.
+pub(crate) fn is_per_client(measure: &Measure) -> bool {
+    ![RECOVERY, MESSAGES].contains(&measure.id)
+}
+
+const MESSAGES: &str = "messages-per-operation";
+
 const COST: &[Measure] = &[Measure {
-    id: "messages-per-operation",
+    id: MESSAGES,
     title: "Messages per command",
     unit: Unit::Count,
     text: "All messages sent, including heartbeats, divided by the commands answered.",
@@ -65,6 +72,12 @@ const SERVICE: &[Measure] = &[
         value: |run| run.availability(),
         theory: None,
     },
+    latency(
+        "time-without-service",
+        "Time without service",
+        "The total time for which a client had no service, as defined for availability. Of several clients, the worst one counts.",
+        |run| run.time_without_service(),
+    ),
     latency(
         "longest-wait",
         "Longest wait",

@@ -4,6 +4,7 @@
 //! decisions, user commands and parameters. It is not generic over the protocol, so it is compiled once. A value is a
 //! float, which is computed from integers and never enters a state.
 
+mod chart;
 mod common;
 pub mod consensus;
 mod declare;
@@ -15,6 +16,7 @@ mod waits;
 pub use crate::base::digits;
 pub use crate::base::quantity::{Milli, Unit};
 pub use common::common;
+pub(crate) use common::is_per_client;
 pub use consensus::{consensus_time_p50, consensus_time_p95};
 pub use disturbances::Disturbances;
 pub use outage::Outage;
@@ -112,6 +114,8 @@ pub struct Evidence<'a> {
     pub commands: &'a [(u64, Command)],
     /// The members, in the order of their ids.
     pub roster: &'a [Member],
+    /// The clients whose service is measured.
+    pub clients: &'a [NodeId],
     /// The initial leader, if one exists without an election, such as the primary of the first view.
     pub leads_first: Option<NodeId>,
     /// The current values of the protocol's gauges, by id and node. They may use global state that no node knows.
@@ -263,6 +267,7 @@ impl<'a> Evidence<'a> {
             operations,
             commands,
             roster,
+            clients: &[],
             leads_first: None,
             gauges: &[],
         }

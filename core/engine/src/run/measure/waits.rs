@@ -7,10 +7,10 @@
 use super::{Asked, Evidence, PATIENCE_US, percentile, ratio};
 use crate::base::action::Command;
 use crate::base::id::NodeId;
-use crate::base::member::MemberKind;
 use crate::base::time::Time;
 use crate::kernel::trace::MilestoneKind;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 /// The time for which a command kept its client waiting.
 struct Wait<'a> {
@@ -54,19 +54,30 @@ impl Evidence<'_> {
 
     /// Returns the share of time in which clients had service. An idle client has service.
     pub fn availability(&self) -> Option<f64> {
-        let waits = self.waits(self.operations);
-        let (mut unserved_us, mut counted_until) = (0, BTreeMap::<NodeId, Time>::new());
+        let unserved_us: u64 = self.unserved()?.values().map(|periods| total_us(periods)).sum();
+        // In a system without clients, each node that was asked stands for one.
+        let askers = self.operations.iter().map(|asked| &asked.node);
+        let all_us = BTreeSet::from_iter(self.clients.iter().chain(askers)).len() as u64 * self.now.us();
+        ratio(all_us - unserved_us, all_us)
+    }
+
+    /// Returns the time, in microseconds, for which the worst served client had no service.
+    pub fn time_without_service(&self) -> Option<f64> {
+        Some(self.unserved()?.values().map(|periods| total_us(periods)).max().unwrap_or(0) as f64)
+    }
+
+    /// Returns the separate periods in which each client had no service, in order. Returns `None` if it is too early to say.
+    pub(super) fn unserved(&self) -> Option<BTreeMap<NodeId, Vec<Range<Time>>>> {
+        let (waits, mut all) = (self.waits(self.operations), BTreeMap::<_, Vec<Range<Time>>>::new());
         for wait in waits.iter().filter(|wait| wait.is_without_service()) {
             // The waits of one client may overlap. They come in the order of their beginnings.
-            let counted = counted_until.entry(wait.command.node).or_insert(wait.command.at);
-            unserved_us += wait.until.us().saturating_sub(wait.command.at.max(*counted).us());
-            *counted = wait.until.max(*counted);
+            let periods = all.entry(wait.command.node).or_default();
+            match periods.last_mut().filter(|last| wait.command.at <= last.end) {
+                Some(last) => last.end = last.end.max(wait.until),
+                None => periods.push(wait.command.at..wait.until),
+            }
         }
-        // In a system without clients, each node that was asked stands for one.
-        let members = (0..).map(NodeId).take(self.roster.len()).filter(|node| self.is_client(*node));
-        let clients = BTreeSet::from_iter(members.chain(self.operations.iter().map(|asked| asked.node)));
-        let total_us = clients.len() as u64 * self.now.us();
-        ratio(total_us - unserved_us, total_us).filter(|_| !waits.is_empty())
+        (!waits.is_empty()).then_some(all)
     }
 
     /// Returns the wait of each command, except those that are unanswered and not late.
@@ -79,7 +90,7 @@ impl Evidence<'_> {
         let successes = BTreeSet::from_iter(commands.iter().enumerate().filter_map(success));
         let crashes =
             BTreeSet::from_iter(self.marks.iter().filter_map(|mark| match self.command_of(mark.step)? {
-                Command::Crash(node) if self.is_client(*node) => Some((*node, mark.at)),
+                Command::Crash(node) if self.clients.contains(node) => Some((*node, mark.at)),
                 _ => None,
             }));
         let wait = |(position, command): (usize, &'c Asked)| {
@@ -97,16 +108,15 @@ impl Evidence<'_> {
         };
         commands.iter().enumerate().filter_map(wait).collect()
     }
+}
 
-    fn is_client(&self, node: NodeId) -> bool {
-        self.roster.get(node.index()).is_some_and(|member| member.kind == MemberKind::Client)
-    }
+fn total_us(periods: &[Range<Time>]) -> u64 {
+    periods.iter().map(|period| period.end.since(period.start)).sum()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::member::Member;
     use crate::base::time::MS;
     use crate::spec::param::Params;
     use crate::view::{Mark, MarkKind};
@@ -119,7 +129,7 @@ mod tests {
 
     /// Returns the availability in thousandths and the longest wait in milliseconds, in a run with two clients.
     fn measured(operations: &[Asked], now_ms: u64, crash_ms: Option<u64>) -> [Option<u64>; 2] {
-        let (params, roster) = (Params::defaults(&[]), [Member::client("c1"), Member::client("c2")]);
+        let params = Params::defaults(&[]);
         let fault = |ms| Mark {
             step: 1,
             at: Time(ms * MS),
@@ -131,7 +141,7 @@ mod tests {
         let run = Evidence {
             now: Time(now_ms * MS),
             operations,
-            roster: &roster,
+            clients: &[NodeId(0), NodeId(1)],
             marks: &Vec::from_iter(crash_ms.map(fault)),
             commands: &[(0, Command::Crash(NodeId(0)))],
             ..Evidence::none(&params)

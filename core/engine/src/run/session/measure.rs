@@ -4,9 +4,18 @@ use super::Session;
 use crate::base::id::NodeId;
 use crate::base::member::MemberKind;
 use crate::base::operation::Outcome;
-use crate::run::measure::{Asked, Disturbances, Evidence, Measure, Setting, common, digits};
+use crate::run::measure::{
+    Asked, Disturbances, Evidence, Measure, PATIENCE_US, Setting, common, digits, is_per_client,
+};
 use crate::spec::operation::OperationKind;
-use crate::view::{Lens, MeasureView, Measures, NodeFrame, Rank};
+use crate::view::figure::plot;
+use crate::view::{Curve, GroupMeasures, LatencyChart, Lens, MeasureView, Measures, NodeFrame, Rank};
+use std::collections::BTreeSet;
+
+/// Maximum number of clients that get a column of measures each.
+const GROUPS_MAX: usize = 6;
+/// Maximum number of curves in the chart of latencies.
+const CURVES_MAX: usize = 9;
 
 impl Session {
     /// Returns the number of messages of each kind that have been sent.
@@ -39,6 +48,95 @@ impl Session {
 
     /// Returns the measures of the run up to the current step: the protocol's own, and then the common ones.
     pub fn measures(&self) -> Measures {
+        let (meta, disturbances) = (self.world.meta(), self.disturbances());
+        self.with_evidence(|evidence, setting| {
+            let view = |measure: &Measure, is_common| MeasureView {
+                id: measure.id,
+                title: measure.title,
+                unit: measure.unit,
+                text: measure.text.into(),
+                value: (measure.value)(evidence),
+                formula: measure.theory.map_or("", |theory| theory.formula),
+                theory: (measure.theory.filter(|_| self.world.theory_applies(measure.id, &disturbances)))
+                    .and_then(|theory| (theory.value)(setting)),
+                is_common,
+                disturbances: disturbances.names(),
+            };
+            let own = meta.measures.iter().map(|measure| view(measure, false));
+            let mut values = Vec::from_iter(own.chain(common(meta).map(|measure| view(measure, true))));
+            self.world.complete_measures(&mut values, evidence, &disturbances);
+            for number in values.iter_mut().flat_map(|own| [&mut own.value, &mut own.theory]).flatten() {
+                *number = rounded(*number);
+            }
+            Measures { values, sent: evidence.sent.to_vec() }
+        })
+    }
+
+    /// Returns the latencies and outages of each region that has clients or, without regions, of each client.
+    /// There are no groups if there would be only one, or more than six.
+    pub fn measures_by_group(&self) -> Vec<GroupMeasures> {
+        let measures = Vec::from_iter(common(self.meta()).filter(|measure| is_per_client(measure)));
+        let groups = self.client_groups();
+        if measures.is_empty() || !(2..=GROUPS_MAX).contains(&groups.len()) {
+            return vec![];
+        }
+        self.with_evidence(|all, _| {
+            let measure = |(name, nodes): (String, Vec<NodeId>)| {
+                let operations = all.operations.iter().filter(|asked| nodes.contains(&asked.node));
+                let clients = all.clients.iter().filter(|client| nodes.contains(client));
+                let (operations, clients) =
+                    (Vec::from_iter(operations.copied()), Vec::from_iter(clients.copied()));
+                let own = Evidence { operations: &operations, clients: &clients, ..*all };
+                let values = measures.iter().map(|measure| (measure.id, (measure.value)(&own).map(rounded)));
+                GroupMeasures { name, values: values.collect() }
+            };
+            groups.into_iter().map(measure).collect()
+        })
+    }
+
+    /// Returns the latency of each client up to the current step, or `None` if there is nothing to draw or there are over nine clients.
+    pub fn latency_chart(&self) -> Option<LatencyChart> {
+        common(self.meta()).next()?;
+        self.with_evidence(|evidence, _| {
+            let askers =
+                Vec::from_iter(BTreeSet::from_iter(evidence.operations.iter().map(|asked| asked.node)));
+            let curves = askers.iter().zip(evidence.latency_curves(&askers)).map(|(node, points)| {
+                let region = self.regions().map(|map| &map.regions.0[map.region_of(*node)].name);
+                let place = region.map(|name| format!(" in {name}")).unwrap_or_default();
+                Curve { label: format!("{}{place}", self.name(*node)), is_theory: false, points }
+            });
+            let curves = Vec::from_iter(curves.filter(|curve| !curve.points.is_empty()));
+            let has_outage = evidence.time_without_service().is_some_and(|us| us > 0.0);
+            (1..=CURVES_MAX).contains(&curves.len()).then(|| LatencyChart {
+                now: evidence.now,
+                curves,
+                outage_level: has_outage.then(|| plot::count(PATIENCE_US)),
+                faults: evidence.fault_marks(),
+            })
+        })
+    }
+
+    /// Returns the name and nodes of each group of clients. In a system without clients, every region is a group.
+    fn client_groups(&self) -> Vec<(String, Vec<NodeId>)> {
+        let clients = self.clients();
+        let Some(map) = self.regions() else {
+            return clients.into_iter().map(|client| (self.name(client).to_string(), vec![client])).collect();
+        };
+        let regions = map.regions.0.iter().enumerate().map(|(at, own)| (own.name.clone(), map.nodes_in(at)));
+        let is_group = |nodes: &[NodeId]| clients.is_empty() || clients.iter().any(|own| nodes.contains(own));
+        regions.filter(|(_, nodes)| is_group(nodes)).collect()
+    }
+
+    fn clients(&self) -> Vec<NodeId> {
+        let members = self.world.roster().iter().enumerate();
+        members
+            .filter(|(_, member)| member.kind == MemberKind::Client)
+            .map(|(at, _)| NodeId::at(at))
+            .collect()
+    }
+
+    /// Calls `read` with the inputs of measures and of formulas, up to the current step.
+    fn with_evidence<T>(&self, read: impl FnOnce(&Evidence<'_>, &Setting<'_>) -> T) -> T {
         let (branch, present) = (self.current_branch(), self.world.step());
         let meta = self.world.meta();
         let sent = self.sent_by_kind();
@@ -67,29 +165,12 @@ impl Session {
             operations: &operations,
             commands: &branch.commands,
             roster: self.world.roster(),
+            clients: &self.clients(),
             leads_first: self.leads_first(),
             gauges: &self.world.gauges(),
         };
         let is_steered = record.operations.len() > operations.len();
-        let setting = Setting { is_steered, ..self.setting() };
-        let disturbances = self.disturbances();
-        let view = |measure: &Measure| MeasureView {
-            id: measure.id,
-            title: measure.title,
-            unit: measure.unit,
-            text: measure.text.into(),
-            value: (measure.value)(&evidence),
-            formula: measure.theory.map_or("", |theory| theory.formula),
-            theory: (measure.theory.filter(|_| self.world.theory_applies(measure.id, &disturbances)))
-                .and_then(|theory| (theory.value)(&setting)),
-            disturbances: disturbances.names(),
-        };
-        let mut values = Vec::from_iter(meta.measures.iter().chain(common(meta)).map(view));
-        self.world.complete_measures(&mut values, &evidence, &disturbances);
-        for number in values.iter_mut().flat_map(|own| [&mut own.value, &mut own.theory]).flatten() {
-            *number = digits::round(*number, digits::DECIMALS);
-        }
-        Measures { values, sent }
+        read(&evidence, &Setting { is_steered, ..self.setting() })
     }
 
     /// Returns the twins and faults of the run up to the current step.
@@ -118,4 +199,8 @@ impl Session {
         let found = self.meta().advice.iter().find(|own| own.param == param && (own.is_so)(&setting));
         found.map(|own| own.text)
     }
+}
+
+fn rounded(number: f64) -> f64 {
+    digits::round(number, digits::DECIMALS)
 }

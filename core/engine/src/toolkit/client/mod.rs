@@ -18,7 +18,7 @@ mod view;
 
 pub use doubter::{Doubter, Doubters, Told};
 pub use message::{ClientReply, ClientRequest, ReplyOutcome};
-pub use params::{LOAD, LOAD_MS};
+pub use params::{LOAD, LOAD_MS, READS};
 pub use rules::ClientRules;
 pub use state::{Answered, Client, Pending};
 pub use view::{down_view, memory_panel, up_view};
@@ -32,6 +32,8 @@ use std::collections::VecDeque;
 
 /// Index of the put operation.
 const PUT: u8 = 0;
+/// Index of the get operation.
+const GET: u8 = 1;
 
 /// Index of the operation that points a client at another server. Lower indices are state machine commands.
 pub const TURN: u8 = 4;
@@ -116,6 +118,8 @@ pub struct Clients {
     pub load_us: u64,
     /// Whether the generated load is closed-loop, open-loop or Poisson.
     pub load: Load,
+    /// The share of reads among the generated commands, in per cent.
+    pub read_percent: u64,
     /// The rules that explain the client's steps.
     pub rules: &'static ClientRules,
 }
@@ -184,8 +188,11 @@ impl Clients {
         }
         let next = c.sequence.wrapping_add(1 + c.queue.len() as u32);
         let (key, value) = (next % KEYS.len() as u32, next);
-        let operation = ctx.invoke(PUT, vec![key.into(), value.into(), 0]);
-        let call = Call::Put { key: key as u8, value };
+        let (operation, call) = if draws_read(ctx, self.read_percent) {
+            (ctx.invoke(GET, vec![key.into(), 0]), Call::Get { key: key as u8 })
+        } else {
+            (ctx.invoke(PUT, vec![key.into(), value.into(), 0]), Call::Put { key: key as u8, value })
+        };
         self.take(ctx, c, operation, Some(Pending { operation, call, at: None }));
     }
 
@@ -267,6 +274,11 @@ impl Clients {
             ctx.set_timer(P::client_timer(ClientTimer::Load), least, most);
         }
     }
+}
+
+/// Returns whether a generated request is a read, for this value of [`READS`]. A load without reads draws no random number.
+pub fn draws_read<P: Protocol>(ctx: &mut Ctx<'_, P>, read_percent: u64) -> bool {
+    read_percent > 0 && u64::from(ctx.choose(100)) < read_percent
 }
 
 /// Returns the command that an operation stands for. Operations 0 to 3 are put, get, add and compare-and-swap; the last argument of

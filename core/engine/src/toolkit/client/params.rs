@@ -25,3 +25,13 @@ pub const LOAD: ParamSpec = ParamSpec {
     group: ParamGroup::Timing,
     bound: None,
 };
+
+/// The share of reads among the generated requests.
+pub const READS: ParamSpec = ParamSpec {
+    id: "client-reads",
+    title: "Reads among client requests",
+    help: "The chance that a request that is generated at the client request interval is a read. The others are writes.",
+    kind: ParamKind::Number { min: 0, max: 100, default: 0, unit: "%" },
+    group: ParamGroup::Timing,
+    bound: None,
+};

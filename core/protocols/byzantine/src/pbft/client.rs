@@ -32,6 +32,7 @@ impl Pbft {
                 request_timeout_us: self.request_timeout_us,
                 load_us: self.client_load_us,
                 load: self.client_load,
+                read_percent: self.read_percent,
                 rules: &rules::CLIENT,
             },
             equal: self.faulty_max() + 1,

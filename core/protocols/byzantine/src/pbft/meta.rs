@@ -194,6 +194,7 @@ params! {
     twin takes_first_reply breaks "true-replies", "twin-first-reply", "First reply accepted",
         "Clients do not wait for f + 1 matching replies.";
     choice client_load: Load => client::LOAD;
+    number read_percent => client::READS;
 }
 
 /// Display names for the values of [`AT`]. Replicas beyond this list are selected by number.

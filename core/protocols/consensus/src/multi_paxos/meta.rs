@@ -159,6 +159,7 @@ params! {
     choice client_load: Load => client::LOAD;
     flag learns_beyond_gaps = true, "learn-beyond-gaps", "Learn beyond gaps",
         "A follower can learn that a slot is chosen while it lacks an earlier one. Otherwise it learns only in slot order, as in Raft.";
+    number read_percent => client::READS;
 }
 
 const OPERATIONS: &[OperationSpec] = &[

@@ -110,6 +110,7 @@ impl MultiPaxos {
             request_timeout_us: self.request_timeout_us,
             load_us: self.client_load_us,
             load: self.client_load,
+            read_percent: self.read_percent,
             rules: &rules::CLIENT,
         }
     }

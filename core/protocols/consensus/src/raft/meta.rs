@@ -246,6 +246,7 @@ params! {
         "A new leader appends an empty entry (§8). Without it, entries of earlier terms stay uncommitted, and ReadIndex waits, until the next write.";
     choice back_up: BackUp, "back-up", "Lower nextIndex",
         "After a refusal, a leader skips the follower’s whole conflicting term, or goes back one entry as in Figure 2 (§5.3).";
+    number read_percent => client::READS;
 }
 const _: () = assert!(PIECES == 8, "by default a snapshot is sent in one chunk");
 

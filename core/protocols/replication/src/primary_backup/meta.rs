@@ -195,6 +195,7 @@ params! {
     count remote = 0 (0..=8), "remote", "Remote backups",
         "This many servers, counted from the last, are in another region. They replicate the log, but the monitor never promotes \
          them. The first server is never remote.";
+    number read_percent => client::READS;
 }
 
 /// Where the simulation differs from its sources and from real systems.

@@ -193,6 +193,7 @@ impl Hires for PrimaryBackup {
             request_timeout_us: self.patience_us,
             load_us: self.load_us,
             load: self.load,
+            read_percent: self.read_percent,
             rules: &rules::CLIENT,
         }
     }

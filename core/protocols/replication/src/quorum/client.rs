@@ -7,6 +7,7 @@ use super::{Quorum, rules};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Ctx, Operation, Outcome, Plays};
 use playground_engine::time::LocalTime;
+use playground_engine::toolkit::client::draws_read;
 use playground_engine::toolkit::registers::Call;
 use playground_engine::toolkit::servers::ServerSet;
 use playground_engine::trace::MarkKind;
@@ -33,7 +34,7 @@ impl Plays<Box<Client>> for Quorum {
     type Disk = Memory;
 
     fn on_start(&self, ctx: &mut Ctx<'_, Self>, memory: Memory) -> Box<Client> {
-        ctx.pace(Timer::Load, self.load_us);
+        self.set_load_timer(ctx);
         let (r, w) = (self.r as u8, self.w as u8);
         Box::new(Client { memory, r, w, round: None, queue: VecDeque::new(), done: None })
     }
@@ -104,14 +105,27 @@ impl Plays<Box<Client>> for Quorum {
 }
 
 impl Quorum {
+    fn set_load_timer(&self, ctx: &mut Ctx<'_, Self>) {
+        match self.steady_us {
+            0 => ctx.pace(Timer::Load, self.load_us),
+            us => ctx.set_timer(Timer::Load, us, us),
+        }
+    }
+
     /// Handles the load timer: starts a read, or a write of a generated value, unless the client is busy.
     fn on_load(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client) {
-        ctx.pace(Timer::Load, self.load_us);
+        self.set_load_timer(ctx);
         if c.round.is_some() {
             return ctx.why(&rules::IS_BUSY, [], ());
         }
         let has_written = || matches!(c.done, Some(Round { wish: (_, Call::Put { .. }), .. }));
-        let writes = if self.reads_after_us > 0 { !has_written() } else { ctx.choose(3) == 0 };
+        let writes = if self.reads_after_us > 0 {
+            !has_written()
+        } else if self.steady_us > 0 {
+            !draws_read(ctx, self.read_percent)
+        } else {
+            ctx.choose(3) == 0
+        };
         let wish = if writes {
             let value = c.memory.rounds % 99 * 10 + self.client_at(ctx.me()).unwrap_or(0) as u32 + 1;
             (ctx.invoke(PUT, vec![0, value.into()]), Call::Put { key: 0, value })

@@ -5,6 +5,7 @@ use playground_engine::measure::{Evidence, Measure, Setting, Theory, Unit, ratio
 use playground_engine::param::Choice;
 use playground_engine::protocol::{ArgSpec, MainAction, Meta, OperationKind, Source};
 use playground_engine::time::MS;
+use playground_engine::toolkit::client;
 use playground_engine::toolkit::describe::{number, operation, question};
 use playground_engine::toolkit::pbs;
 use playground_engine::trace::MarkKind;
@@ -182,7 +183,8 @@ params! {
          and writes in two phases.";
     count clients = 2 (1..=5), "clients", "Clients", "How many clients read and write.";
     ms load_us = 800 (0..=60_000), "load-ms", "Read or write every",
-        "Roughly how often each client starts a read or write. With 0, it acts only on your commands.";
+        "Roughly how often each client starts a read or write. With 0, it acts only on your commands. A client request interval replaces \
+         this load with the steady one that Raft has.";
     ms patience_us = 200 (1..=60_000), "patience-ms", "Request timeout",
         "How long a client waits for replies before it retries, and how often a stand-in attempts a handoff.";
     flag repairs = true, "read-repair", "Read repair", "A reader sends the newest value to each replica that replied with an older one.";
@@ -205,6 +207,8 @@ params! {
     ms purge_us = 0 (0..=60_000), "purge-ms", "Purge tombstones after",
         "How long a replica keeps the tombstone of a delete; 0 means forever. An older copy that arrives after the purge resurrects \
          the value.";
+    ms steady_us => client::LOAD_MS;
+    number read_percent => client::READS;
 }
 
 /// Number of random trials of the WARS latency model (Bailis et al. 2012) used to estimate the share of stale reads.
@@ -223,7 +227,9 @@ fn old_reads(setting: &Setting<'_>) -> Option<f64> {
     let round_trip_us = 2 * setting.delay_us()?;
     let [patience_us, load_us, after_us] =
         ["patience-ms", "load-ms", "read-after-ms"].map(|id| setting.get(id) * MS);
-    let is_unhurried = patience_us >= 4 * round_trip_us && load_us >= 2 * round_trip_us;
+    let is_unhurried = patience_us >= 4 * round_trip_us
+        && load_us >= 2 * round_trip_us
+        && setting.get(client::LOAD_MS.id) == 0;
     if !is_unhurried || setting.get("clients") > 1 || Versions::at(setting.get("versions")) == Versions::Abd {
         return None;
     }

@@ -30,11 +30,16 @@ const HEIGHT_MAX: f64 = 300.0;
 
 /// Lays out the line chart of a panel, without its heading.
 pub fn draw_series(series: &SeriesView, width: f64) -> Picture {
-    draw(&of_series(series), width, (width * ASPECT).clamp(HEIGHT_MIN, HEIGHT_MAX))
+    draw_in_panel(&of_series(series), width)
+}
+
+/// Lays out a plot at the height that suits a panel of this width.
+pub fn draw_in_panel(plot: &Plot, width: f64) -> Picture {
+    draw(plot, width, (width * ASPECT).clamp(HEIGHT_MIN, HEIGHT_MAX))
 }
 
 /// Converts the line chart of a panel to a plot.
-pub(crate) fn of_series(series: &SeriesView) -> Plot {
+pub fn of_series(series: &SeriesView) -> Plot {
     let mut plot = Plot::new(series.axes[0], series.axes[1]);
     for curve in &series.curves {
         let kind = if curve.is_theory { LineKind::Theory } else { LineKind::Measured };

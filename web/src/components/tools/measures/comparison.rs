@@ -6,11 +6,11 @@ use crate::protocols::Listing;
 use crate::state::{Dispatcher, Phase, RunAction, TaskHandle, use_dispatcher, use_task};
 use crate::ui::{Fact, Select, SelectOption, focus};
 use crate::worker::jobs::CompareProtocols;
-use crate::worker::jobs::measure::format_value;
 use playground_analysis::compare::{CONTESTANTS, FAULTY_MAX, SCRIPTS};
 use playground_engine::measure::{Milli, Unit};
 use playground_scene::words::grouped;
 use playground_service::compare::protocols::{CAVEAT, Request, Row, Verdict};
+use playground_service::metrics::format_value;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 

@@ -1,10 +1,12 @@
 //! The measures tool: the run's measures up to the current step, a sweep over seeds, and a comparison of protocols.
 
 mod comparison;
+mod latency;
+mod load;
 mod sweep;
 mod tables;
 
-use crate::components::charts::SeriesFigure;
+use crate::components::charts::series_figure;
 use crate::components::panel::{ToolPanel, worker_failure};
 use crate::state::{LayoutAction, Phase, TaskHandle, Tool, use_dispatcher, use_run, use_task_for};
 use crate::ui::{dom, focus, side};
@@ -12,10 +14,13 @@ use crate::worker::jobs::Measure;
 use crate::worker::jobs::measure::Gauge;
 use crate::worker::messages::Job;
 use comparison::ComparisonSection;
+use latency::LatencyFigure;
+use load::SteadyLoad;
 use playground_engine::measure::Unit;
 use playground_engine::view::{Axis, Kept, SeriesView};
+use std::rc::Rc;
 use sweep::SweepSection;
-use tables::{measures_table, messages_table};
+use tables::{MetricsTable, messages_table};
 use yew::prelude::*;
 
 /// The time between two measurements of a playing run.
@@ -43,11 +48,13 @@ pub fn MeasuresTool() -> Html {
                 <p class="lost" role="alert">{ format!("The run could not be measured: {reason}.") }</p>
             }
             { worker_failure(&task) }
+            <SteadyLoad />
             if let Some(measured) = &measured {
-                <p class="fine">{ format!("Measured from the start of this run to step {}.", measured.step) }</p>
-                if !measured.rows.is_empty() {
-                    { measures_table(&measured.rows) }
-                }
+                <MetricsTable table={Rc::new(measured.table.clone())}>
+                    if let Some(chart) = &measured.latency {
+                        <LatencyFigure plot={chart.plot()} />
+                    }
+                </MetricsTable>
                 { messages_table(&measured.sent, since.min(measured.step), measured.step, on_since) }
                 if !measured.gauges.is_empty() {
                     <section class="gauges">{ for measured.gauges.iter().map(gauge_chart) }</section>
@@ -94,7 +101,7 @@ fn gauge_chart(gauge: &Gauge) -> Html {
     html! {
         <>
             <h3>{ &gauge.title }</h3>
-            <SeriesFigure {series} />
+            { series_figure(&series) }
         </>
     }
 }

@@ -1,44 +1,93 @@
 //! The tables of a run's measures and of the messages that it sent.
 
-use crate::ui::NumberField;
-use crate::worker::jobs::measure::{MeasureRow, SentRow};
+use crate::components::tools::share::copy_with_notice;
+use crate::state::use_dispatcher;
+use crate::ui::{Fold, NumberField, focus};
+use crate::worker::jobs::measure::SentRow;
+use playground_service::metrics::{ALL, Row, Table};
+use std::rc::Rc;
 use yew::prelude::*;
 
-/// Renders the measures. Under each is a row with its definition and the formula that theory gives.
-pub(super) fn measures_table(rows: &[MeasureRow]) -> Html {
-    let has_theory = rows.iter().any(|row| !row.theory.is_empty());
-    let columns: &[_] = if has_theory { &["measure", "here", "theory"] } else { &["measure", "here"] };
+#[derive(Properties, PartialEq)]
+pub(super) struct MetricsTableProps {
+    pub(super) table: Rc<Table>,
+    /// What stands between the common measures and the system's own.
+    #[prop_or_default]
+    pub(super) children: Html,
+}
+
+/// The common measures with a column for each group of clients, the system's own beside their theory, and the definitions on request.
+#[component]
+pub(super) fn MetricsTable(MetricsTableProps { table, children }: &MetricsTableProps) -> Html {
+    let dispatcher = use_dispatcher();
+    let copy = |format_name: &'static str, write: fn(&Table) -> String| {
+        let (table, dispatcher) = (table.clone(), dispatcher.clone());
+        let onclick = move |_| {
+            focus::release_after_click();
+            copy_with_notice(&dispatcher, &write(&table), format_name);
+        };
+        html! { <button type="button" class="button" {onclick}>{ format!("Copy as {format_name}") }</button> }
+    };
+    let (common, own): (Vec<_>, Vec<_>) = table.rows.iter().partition(|row| row.is_common);
+    let groups = Vec::from_iter(table.groups.iter().map(String::as_str));
+    let theory: &[_] = if own.iter().any(|row| row.theory.is_some()) { &["theory"] } else { &[] };
     html! {
-        <table class="measured">
-            { table_head(columns) }
-            for row in rows {
-                <tbody>
-                    <tr>
-                        <th scope="row">{ &row.title }</th>
-                        if row.value.is_empty() {
-                            <td class="fine">{ "none yet" }</td>
-                        } else {
-                            <td class="value">{ &row.value }</td>
-                        }
-                        if has_theory {
-                            <td class="value">{ &row.theory }</td>
-                        }
-                    </tr>
-                    <tr>
-                        <td class="counted" colspan={columns.len().to_string()}>
-                            <p>{ &row.text }</p>
-                            if !row.formula.is_empty() {
-                                <p>
-                                    { "Theory: " }
-                                    <span class="formula">{ &row.formula }</span>{ ". " }
-                                    { row.why_no_theory.clone().unwrap_or_default() }
-                                </p>
-                            }
-                        </td>
-                    </tr>
-                </tbody>
+        <div class="metrics">
+            <p class="fine">{ &table.caption }</p>
+            { values_table(&common, &[&["service", ALL], &groups[..]].concat(), |row| row.values(groups.len()).collect()) }
+            { children.clone() }
+            { values_table(&own, &[&["protocol", "here"], theory].concat(), |row| vec![row.value, row.theory]) }
+            if !table.rows.is_empty() {
+                <div class="button-row">{ copy("Markdown", Table::to_markdown) }{ copy("CSV", Table::to_csv) }</div>
+                <Fold title="Definitions and formulas">
+                    <dl>{ for table.rows.iter().map(definition) }</dl>
+                </Fold>
             }
-        </table>
+        </div>
+    }
+}
+
+/// Renders a measure's title and as many of its `values` as there are `columns` for them. Renders nothing without rows.
+fn values_table(rows: &[&Row], columns: &[&str], values: impl Fn(&Row) -> Vec<Option<f64>>) -> Html {
+    let is_wide = columns.len() > 3;
+    html! {
+        if !rows.is_empty() {
+            // A keyboard can scroll the frame only if the frame takes the focus.
+            <div class="compared-frame" tabindex={is_wide.then_some("0")}>
+                <table class={classes!("measured", is_wide.then_some("compared"))}>
+                    { table_head(columns) }
+                    <tbody>
+                        for row in rows {
+                            <tr>
+                                <th scope="row">{ &row.title }</th>
+                                for (column, value) in values(row).into_iter().take(columns.len() - 1).enumerate() {
+                                    if column == 0 && value.is_none() {
+                                        <td class="value fine">{ "none yet" }</td>
+                                    } else {
+                                        <td class="value">{ row.show(value) }</td>
+                                    }
+                                }
+                            </tr>
+                        }
+                    </tbody>
+                </table>
+            </div>
+        }
+    }
+}
+
+fn definition(row: &Row) -> Html {
+    html! {
+        <>
+            <dt>{ &row.title }</dt>
+            <dd>{ &row.text }</dd>
+            if !row.formula.is_empty() {
+                <dd>
+                    { "Theory: " }<span class="formula">{ &row.formula }</span>{ ". " }
+                    { row.why_no_theory.clone().unwrap_or_default() }
+                </dd>
+            }
+        </>
     }
 }
 

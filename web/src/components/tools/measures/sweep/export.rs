@@ -88,6 +88,8 @@ mod tests {
                 unit: Unit::Micros,
                 tally,
                 seeds: vec![1, 3],
+                is_common: true,
+                by_group: vec![],
             }
         };
         let (five, seven) = (measure(&[1_000, 1_250]), measure(&[7]));

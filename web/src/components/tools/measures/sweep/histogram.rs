@@ -2,13 +2,13 @@
 
 use crate::components::charts::label;
 use crate::ui::paint;
-use crate::worker::jobs::measure::format_value;
 use playground_engine::measure::Unit;
 use playground_scene::Font;
 use playground_scene::figures::plot::horizontal_ticks;
 use playground_scene::geometry::Point;
 use playground_scene::path::{PathData, px};
 use playground_scene::ticks::{self, Tick};
+use playground_service::metrics::format_value;
 use playground_service::sweep::{Grid, Statistics};
 use yew::prelude::*;
 

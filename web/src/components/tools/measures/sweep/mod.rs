@@ -4,6 +4,7 @@ mod draft;
 mod export;
 mod form;
 mod histogram;
+mod means;
 mod results;
 mod state;
 mod theory;

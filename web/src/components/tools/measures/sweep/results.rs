@@ -1,15 +1,15 @@
-//! The results of a sweep: histograms and statistics of one measure.
+//! The results of a sweep: the table of means, and histograms and statistics of one measure.
 
-use super::export;
 use super::form::SweepForm;
 use super::histogram::{Distribution, histograms};
+use super::{export, means};
 use crate::components::tools::measures::tables::table_head;
 use crate::components::tools::share::copy_with_notice;
-use crate::state::{TaskHandle, use_dispatcher};
+use crate::state::{TaskHandle, use_dispatcher, use_run};
 use crate::ui::{Select, SelectOption, focus};
 use crate::worker::jobs::SweepVariants;
-use crate::worker::jobs::measure::format_value;
 use playground_scene::words::grouped;
+use playground_service::metrics::format_value;
 use playground_service::sweep::{Measure, Report, theory};
 use yew::prelude::*;
 
@@ -30,7 +30,7 @@ pub(super) struct SweepResultsProps {
     pub(super) select: UseStateSetter<Option<usize>>,
 }
 
-/// The selected measure of a sweep; nothing while no measure has a value or a theory.
+/// The table of means and the selected measure of a sweep; nothing while no measure has a value or a theory.
 #[component]
 pub(super) fn SweepResults(SweepResultsProps { task, form, selected, select }: &SweepResultsProps) -> Html {
     let (dispatcher, select) = (use_dispatcher(), select.clone());
@@ -48,6 +48,8 @@ pub(super) fn SweepResults(SweepResultsProps { task, form, selected, select }: &
     let distributions = use_memo((task.clone(), labels.clone(), id.clone()), |_| {
         variants.iter().map(distribution).collect::<Vec<_>>()
     });
+    let entry = use_run().entry;
+    let tables = use_memo(task.clone(), |task| means::tables(entry, task));
     let Some((index, measure)) = shown else { return Html::default() };
     let options: Vec<_> = available
         .iter()
@@ -72,29 +74,32 @@ pub(super) fn SweepResults(SweepResultsProps { task, form, selected, select }: &
     let caveat = caveat.map(|text| if lacks_theory { text } else { theory::footnote(&text) });
     let skipped_commands: u64 = variants.iter().map(|(_, own)| own.tally.left_out).sum();
     html! {
-        <div class="swept">
-            <Select label="Metric" {options} value={index.to_string()} {on_change} />
-            <p class="fine">{ &measure.text }</p>
-            if counts.iter().any(|(with_value, _)| *with_value > 0) {
-                { histograms(&distributions, measure.unit) }
-            }
-            <div class="compared-frame">{ statistics_table(&distributions, &counts, measure) }</div>
-            if counts.iter().any(|(with_value, all)| with_value < all) {
-                <p class="fine">{ MISSING_VALUES_NOTE }</p>
-            }
-            if let Some(caveat) = caveat {
-                <p class="fine">{ caveat }</p>
-            }
-            if skipped_commands > 0 {
-                <p class="fine">
-                    { format!("Commands that were impossible with another seed: {}.", grouped(skipped_commands)) }
-                </p>
-            }
-            <div class="button-row">
-                <button type="button" class="button" onclick={on_copy("CSV", export::csv)}>{ "Copy as CSV" }</button>
-                <button type="button" class="button" onclick={on_copy("JSON", export::json)}>{ "Copy as JSON" }</button>
+        <>
+            { means::render(&tables, &labels) }
+            <div class="swept">
+                <Select label="Metric" {options} value={index.to_string()} {on_change} />
+                <p class="fine">{ &measure.text }</p>
+                if counts.iter().any(|(with_value, _)| *with_value > 0) {
+                    { histograms(&distributions, measure.unit) }
+                }
+                <div class="compared-frame">{ statistics_table(&distributions, &counts, measure) }</div>
+                if counts.iter().any(|(with_value, all)| with_value < all) {
+                    <p class="fine">{ MISSING_VALUES_NOTE }</p>
+                }
+                if let Some(caveat) = caveat {
+                    <p class="fine">{ caveat }</p>
+                }
+                if skipped_commands > 0 {
+                    <p class="fine">
+                        { format!("Commands that were impossible with another seed: {}.", grouped(skipped_commands)) }
+                    </p>
+                }
+                <div class="button-row">
+                    <button type="button" class="button" onclick={on_copy("CSV", export::csv)}>{ "Copy values as CSV" }</button>
+                    <button type="button" class="button" onclick={on_copy("JSON", export::json)}>{ "Copy values as JSON" }</button>
+                </div>
             </div>
-        </div>
+        </>
     }
 }
 

@@ -95,6 +95,7 @@ fn file_stem(slug: &str, options: &Options) -> String {
         (_, Subject::Figure | Subject::Embed) => "figure",
         (_, Subject::Topology) => "topology",
         (_, Subject::SpaceTime) => "space-time",
+        (_, Subject::Latency) => "latency",
     };
     let step = options.last.filter(|_| !options.has_range()).map(|step| format!("-step-{step}"));
     format!("{slug}-{subject}{}", step.unwrap_or_default())
