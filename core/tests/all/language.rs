@@ -48,7 +48,7 @@ fn the_documentation_plays_as_it_is_written() {
         page += &format!("{OPENS}{told}```{rest}");
         examples += 1;
     }
-    assert_eq!(examples, 6, "one to begin with, and five");
+    assert_eq!(examples, 3, "a first run, a partition, and messages by hand");
     expect_file![MANUAL_PATH].assert_eq(&page);
 }
 
