@@ -13,7 +13,7 @@ use playground_engine::session::Session;
 /// The user commands of a run, each with its time, and the time at which the run ended.
 ///
 /// * A command aimed at the original run's leader is aimed at the new run's leader. The two nodes swap names, unless an earlier
-///   command has named one of them.
+///   command has named one of them. In a run with regions, every command keeps its nodes.
 /// * A message is matched by kind, sender and receiver, and by index if several such messages are in flight.
 /// * A timer is matched by node and name, if it is running.
 /// * A command that is impossible under a seed, such as restarting a running node, is skipped.

@@ -183,6 +183,7 @@ pub fn write(entry: &Entry, recipe: &Recipe, opens_at: u64) -> Result<String, Op
 /// Writes a run's commands as lines without a header that can be played under other seeds.
 ///
 /// Each command is given at its simulated time, after a line that gives the leader of that moment the name of the original leader.
+/// A run with regions has no such lines.
 ///
 /// # Errors
 /// The recipe cannot be opened.

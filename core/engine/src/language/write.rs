@@ -85,7 +85,9 @@ pub(crate) fn write_timed_commands(mut session: Session, recipe: &Recipe) -> Res
         while session.present() < *step && session.step() {}
         if !matches!(command, Command::Wait { .. }) {
             let now = time_text(session.now().us());
-            if let Some(leader) = Resolver::of(&session, &Aliases::default()).leader() {
+            // Nodes in regions cannot swap names: the nodes of a region that is cut off would no longer be that region.
+            let leader = Resolver::of(&session, &Aliases::default()).leader();
+            if let Some(leader) = leader.filter(|_| session.regions().is_none()) {
                 writer.line(&format!("at {now} call the leader {}", writer.cast.name(leader)));
             }
             writer.line(&format!("at {now} {}", writer.command(&session, command)));

@@ -81,6 +81,15 @@ pub struct LatencyChart {
 }
 
 impl LatencyChart {
+    /// Returns whether a client was without service before the first fault, as it may be while a cluster starts.
+    pub fn has_outage_before_faults(&self) -> bool {
+        let first_fault = self.faults.first().map_or(i64::MAX, |(_, at)| *at);
+        // A request that a fault delays may have been made shortly before that fault.
+        let is_early =
+            |&(at, level): &(i64, i64)| Some(level) == self.outage_level && at + level < first_fault;
+        self.curves.iter().any(|curve| curve.points.iter().any(is_early))
+    }
+
     /// Returns the chart as a plot.
     pub fn plot(&self) -> Plot {
         let mut plot = Plot::over_time(Time(0), self.now, Axis::new("latency", Unit::Micros));

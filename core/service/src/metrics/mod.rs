@@ -73,7 +73,10 @@ impl Table {
             text: measure.text.into_owned(),
         };
         let rows = session.measures().values.into_iter().map(row).collect();
-        let caption = format!("Measured from the start of this run to step {}.", session.present());
+        let mut caption = format!("Measured from the start of this run to step {}.", session.present());
+        if session.latency_chart().is_some_and(|chart| chart.has_outage_before_faults()) {
+            caption += " The numbers include time without service before any fault.";
+        }
         Self::new(system, caption, groups.into_iter().map(|group| group.name).collect(), rows)
     }
 

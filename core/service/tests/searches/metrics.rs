@@ -86,6 +86,25 @@ fn a_sweep_of_one_seed_gives_the_table_of_that_run() {
 }
 
 #[test]
+fn a_sweep_cuts_off_the_same_region_whichever_node_leads() {
+    let run = played("raft", "run 2990 ms\nisolate West\nrun 5010 ms").recipe();
+    let report = finish(&mut start::<Sweep>(Request { run, overrides: vec![], seeds: 1..21 }));
+    let waits = report.measures.iter().find(|own| own.id == "longest-wait").unwrap();
+    let [north, west, east] = [0, 1, 2].map(|region| waits.by_group[region].statistics());
+    assert_eq!(west.min(), Some(5e6));
+    assert!(north.max() < Some(4e6) && east.max() < Some(4e6));
+    let failovers = report.measures.iter().find(|own| own.id == "recovery").unwrap().tally.values.len();
+    assert!((1..20).contains(&failovers), "the leader is in West under only some seeds: {failovers}");
+}
+
+#[test]
+fn the_caption_says_if_clients_had_no_service_before_any_fault() {
+    let says_so =
+        |lines| Table::of_run(String::new(), &played("raft", lines)).caption.contains("before any fault");
+    assert_eq!([says_so(CUT_OFF), says_so("run 2 s")], [false, true]);
+}
+
+#[test]
 fn a_title_from_a_program_stays_text_in_markdown_and_csv() {
     let mut table = Table::of_run("Quorums".into(), &played("quorum with n 5, w 3, r 3", "run 2 s"));
     table.rows.truncate(1);

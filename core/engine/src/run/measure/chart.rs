@@ -18,7 +18,10 @@ impl Evidence<'_> {
             let mut levels = served.clone();
             for Range { start, end } in outages {
                 let next = served.get(served.partition_point(|(at, _)| at < end));
-                let after = if *end == self.now { PATIENCE_US } else { next.map_or(0, |(_, us)| *us) };
+                // After its last outage, a curve ends if nothing has been served since.
+                let idle_us =
+                    if outages.last().is_some_and(|last| last.end == *end) { PATIENCE_US } else { 0 };
+                let after = next.map_or(idle_us, |(_, us)| *us);
                 levels.extend([(*start, PATIENCE_US), (*end, after)]);
             }
             levels.sort_by_key(|(at, _)| *at);
