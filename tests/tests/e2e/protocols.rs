@@ -90,16 +90,16 @@ fn the_same_script_is_compared_on_several_protocols() {
         // The run's own measures arrive from the worker, and push the button down.
         page.wait_for(".measured")?;
         page.click(".compare .primary")?;
-        page.wait_until("return document.querySelectorAll('.compared thead th').length === 4")?;
+        page.wait_until("return document.querySelectorAll('.compare .compared thead th').length === 4")?;
         says(page, ".compare", "Done.")?;
-        let heads = text_of_all(page, ".compared thead th")?;
+        let heads = text_of_all(page, ".compare .compared thead th")?;
         assert_eq!(heads, ["Raft", "Multi-Paxos", "Paxos for each command", "PBFT"]);
-        let answered = "return [...document.querySelectorAll('.compared tbody tr')][1].textContent";
+        let answered = "return [...document.querySelectorAll('.compare .compared tbody tr')][1].textContent";
         assert_eq!(page.eval(answered)?, "Answered20/2020/2020/2020/20");
-        let fits = "const t = document.querySelector('.compared'); return t.scrollWidth <= t.parentElement.clientWidth";
+        let fits = "const t = document.querySelector('.compare .compared'); return t.scrollWidth <= t.parentElement.clientWidth";
         assert_eq!(page.eval(fits)?, true, "all four stand in the panel");
         axe(page)?;
-        page.click(".compared thead th:last-child button")?;
+        page.click(".compare .compared thead th:last-child button")?;
         titled(page, "PBFT")
     });
 }
