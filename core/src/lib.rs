@@ -90,7 +90,7 @@ pub mod protocols;
 pub mod registry;
 pub mod workload;
 
-pub use playground_analysis::{chaos, compare, replay, search, sweep};
+pub use playground_analysis::{chaos, replay, search, sweep};
 pub use playground_engine::{
     action, ctx, fingerprint, history, id, kernel, lie, linearizability, measure, measures, messages, nodes,
     param, params, parts, prelude, properties, protocol, recipe, regions, rule, rules, scenario, scenarios,

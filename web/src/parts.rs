@@ -21,6 +21,8 @@ pub const EXERCISE: &str = "exercise";
 pub const INSPECTOR: &str = "inspector";
 /// The part that shows the metrics.
 pub const MEASURES: &str = "measures";
+/// The part that shows the two sides of a pair.
+pub const PAIRS: &str = "pairs";
 /// The part that shows a presentation.
 pub const SLIDES: &str = "slides";
 /// The part that answers a worker's requests.

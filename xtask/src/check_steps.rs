@@ -30,12 +30,11 @@ const TIMING_RUNNER: &str = r#"--config=target.'cfg(unix)'.runner = ['sh', '-c',
 const CORE_TESTS: [&str; 3] = ["all", "portable", "stored"];
 
 /// Substrings for `--skip` that match the core's slow tests: long searches, and tests that play every system.
-const SLOW_TESTS: [&str; 10] = [
+const SLOW_TESTS: [&str; 9] = [
     "chaos",
     "random_faults",
     "theory::measurement",
     "explore",
-    "compare::",
     "every_protocol::",
     "oracle::",
     "twins",

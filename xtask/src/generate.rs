@@ -30,8 +30,9 @@ pub(crate) struct Part {
 pub(crate) const PARTS: [Part; 6] = [
     Part {
         name: "protocols",
-        targets: &["--test=all", "--test=portable", "--test=learner"],
+        targets: &["--test=all", "--test=portable", "--test=learner", "--test=searches"],
         tests: &[
+            "each_prepared_pair_has_the_outcome_that_its_text_claims",
             "every_script_is_played_as_it_is_written",
             "rules_read_as_they_are_written_down",
             "everything_to_try_has_a_run_with_the_recorded_outcome",

@@ -262,7 +262,7 @@ fn open_scenario(entry: &Entry, id: Option<&str>, revision: u32) -> Result<Opene
         let params = tour.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
         return open_recipe(entry, &Recipe { params, seed: tour.seed, ..Recipe::of(entry.meta) });
     }
-    let ids = || entry.scenarios.iter().map(|scenario| scenario.id);
+    let ids = || entry.named_runs().map(|scenario| scenario.id);
     if id.is_some_and(|id| names_live_cluster(entry, id)) {
         return open_recipe(entry, &crate::live::recipe(entry));
     }

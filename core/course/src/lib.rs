@@ -13,19 +13,21 @@
 //! | [`hand_in`] | writes and reads the link that hands in all tasks of a lesson |
 //! | [`homework`] | reads a list of answers, grades them all, and writes the results |
 //! | [`progress`] | merges a student's stored work, and applies it to an edited lesson |
-//! | [`side_by_side`] | keeps two runs in step, and finds their first difference |
+//! | [`pair`] | repeats a run's commands in a second cluster, and names the two sides |
+//! | [`difference`] | finds the first event in which two runs differ |
 
 pub mod address;
 pub mod arguments;
 pub mod assignment;
+pub mod difference;
 pub mod failure;
 pub mod hand_in;
 pub mod homework;
 pub mod lesson;
 pub mod live;
 pub mod offers;
+pub mod pair;
 pub mod progress;
-pub mod side_by_side;
 pub mod slides;
 pub mod stops;
 mod stored;

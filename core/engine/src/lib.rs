@@ -113,8 +113,8 @@ pub mod internal {
     pub use crate::history::import::{ImportLimits, import_within, read_edn_forms, read_json, read_records};
     pub use crate::history::value::client_name;
     pub use crate::language::{
-        Completer, Completion, Dependence, clients_param, is_reserved_verb, operation_text, play_renamed,
-        play_within, schedule_operations, stem,
+        Completer, Completion, Dependence, clients_param, is_reserved_verb, play_renamed, play_within,
+        schedule_operations, stem,
     };
     pub use crate::protocol::RunTimeDefinition;
     pub use crate::protocol::declarations::Declarations;

@@ -8,6 +8,7 @@
 //! | `request` | the options, and their limits |
 //! | `trace` | reads a range of steps, for the space-time diagram and the texts |
 //! | `sheet` | puts a picture of `playground_scene` between a heading and its step's sentence |
+//! | `pair` | reads both sides of a pair |
 //! | `series` | gives all sheets one size, and writes them one by one |
 //! | `slides` | lays out the slides of a presentation, and writes them as a PDF |
 //! | `paint` | SVG, PNG, PDF and GIF |
@@ -17,6 +18,7 @@
 mod exercise;
 pub mod html;
 mod paint;
+mod pair;
 mod report;
 mod request;
 mod series;
@@ -32,6 +34,7 @@ pub use report::{Error, Exported, Progress, Size};
 pub use request::*;
 pub use slides::ExportSlides;
 
+use pair::SecondSide;
 use playground_service::Catalogue;
 use playground_service::{Status, Task};
 use series::Series;
@@ -70,7 +73,8 @@ impl Task for Export {
             Format::Mermaid => text::mermaid::write(&Trace::read(&mut session, steps)?, &title),
             Format::Shiviz => text::shiviz::write(&Trace::read(&mut session, steps)?)?,
             Format::Svg | Format::Png | Format::Pdf | Format::Gif | Format::Html => {
-                let series = Series::new(session, options, title, steps)?;
+                let second = SecondSide::open(catalogue, &session)?;
+                let series = Series::new(session, second, options, title, steps)?;
                 let report = Err(Error::new("the export is not finished"));
                 return Ok(Self { progress: series.progress(), series: Some(series), report });
             }

@@ -2,6 +2,7 @@
 //! is in memory.
 
 use crate::paint::{self, Gif, Glyphs, Page, Pdf};
+use crate::pair::SecondSide;
 use crate::sheet::{Rows, Sheets};
 use crate::{
     Error, Exported, Format, Options, PICTURES_MAX, Progress, Size, Steps, file_numbers, html, words,
@@ -63,6 +64,7 @@ enum Output {
 impl Series {
     pub(crate) fn new(
         mut session: Session,
+        second: Option<SecondSide>,
         options: Options,
         title: String,
         range: RangeInclusive<u64>,
@@ -74,7 +76,7 @@ impl Series {
         };
         Ok(Self {
             glyphs: Glyphs::new(),
-            sheets: Sheets::new(session, options, title, range)?,
+            sheets: Sheets::new(session, second, options, title, range)?,
             steps,
             measured: 0,
             painted: 0,

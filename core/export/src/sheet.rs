@@ -1,5 +1,6 @@
 //! Composes what a file shows of a step: a heading, the drawings, and under a rule the step's sentence.
 
+use crate::pair::{self, SecondSide};
 use crate::trace::{Event, Trace};
 use crate::{Error, Format, Options, Size, Steps, Subject, words};
 use playground_course::stops;
@@ -9,7 +10,8 @@ use playground_engine::view::{Frame, Lens, Panel};
 use playground_scene::figures::{self, Canvas};
 use playground_scene::geometry::Point;
 use playground_scene::space_time::{self, Annotations, Note};
-use playground_scene::stage::compact;
+use playground_scene::stage::pair::Side;
+use playground_scene::stage::{self, compact};
 use playground_scene::topology::{self, Placement};
 use playground_scene::{Anchor, Color, Font, Picture, Shape, Story, flow};
 use std::ops::RangeInclusive;
@@ -20,6 +22,8 @@ const MARGIN: f64 = 20.0;
 const GAP: f64 = 12.0;
 /// The least height that the drawings are given, in pixels. Wider ones get half their width.
 const HEIGHT_MIN: f64 = 400.0;
+/// The height of each topology of a pair, in pixels.
+const PAIR_HEIGHT: f64 = 320.0;
 /// Extra height for a figure that has rows of logs (a `LogStrip`) below it, in pixels.
 const STRIP_HEIGHT: f64 = 130.0;
 /// Maximum number of nodes that a text alternative describes.
@@ -34,6 +38,8 @@ pub(crate) struct Sheets {
     pub options: Options,
     pub title: String,
     session: Session,
+    /// The second side, if the run is a pair and the subject shows both sides.
+    second: Option<SecondSide>,
     /// What the space-time diagram shows; `None` for another subject.
     diagram: Option<(Trace, Annotations)>,
 }
@@ -45,13 +51,14 @@ pub(crate) struct Sheet {
     footer: Picture,
     /// The sentences that a viewer needs time to read.
     pub words: String,
-    /// The text alternative. Empty unless the format is HTML.
+    /// The text alternative, which only HTML needs.
     pub description: String,
 }
 
 impl Sheets {
     pub(crate) fn new(
         mut session: Session,
+        second: Option<SecondSide>,
         options: Options,
         title: String,
         steps: RangeInclusive<u64>,
@@ -74,11 +81,15 @@ impl Sheets {
                 ..annotations(trace, options.pictured_steps().is_none())
             }
         });
-        Ok(Self { options, title, session, diagram: trace.zip(annotations) })
+        let second = second.filter(|_| !matches!(options.subject, Subject::SpaceTime | Subject::Latency));
+        Ok(Self { options, title, session, second, diagram: trace.zip(annotations) })
     }
 
     pub(crate) fn at(&mut self, step: u64) -> Sheet {
         self.session.seek(step);
+        if let Some(sides) = self.second.as_mut().map(|second| second.sides(&mut self.session)) {
+            return self.of_pair(&sides);
+        }
         let mut frame = self.session.frame(&Lens { panels: false, ..Lens::default() });
         let own = if self.options.subject == Subject::Figure { self.session.figures() } else { vec![] };
         let has_topology = self.diagram.is_none() && own.is_empty();
@@ -118,6 +129,23 @@ impl Sheets {
         let description =
             if is_described { self.describe(&frame, &all_figures, &words) } else { String::new() };
         Sheet { rows, footer, words, description }
+    }
+
+    fn of_pair(&self, sides: &[Side; 2]) -> Sheet {
+        let picture =
+            stage::pair::still(sides, self.width(), PAIR_HEIGHT, self.options.subject == Subject::Figure);
+        let time =
+            || format!("Both sides at {}, with the same seed and the same commands.", self.session.now());
+        let footer =
+            self.paragraph(&self.options.caption.clone().unwrap_or_else(time), REMARK_FONT, Color::Ink3);
+        let words = pair::words(sides);
+        let description = format!("{}. {words}", self.title);
+        Sheet {
+            rows: vec![self.paragraph(&self.title, HEADING_FONT, Color::Ink), picture],
+            footer,
+            words,
+            description,
+        }
     }
 
     /// Returns the title, the nodes, the main figure's captions and the sentence as one text.

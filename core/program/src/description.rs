@@ -119,6 +119,8 @@ pub(crate) fn scenarios(definition: &'static Definition) -> &'static [Scenario] 
         params: &[],
         node_numbers: &[],
         given: &[],
+        regions: &[],
+        other_side: None,
         seed: 1,
         text,
     }])

@@ -16,6 +16,7 @@ pub mod lab;
 pub mod likelihood;
 pub mod metrics;
 pub mod module;
+pub mod pair;
 pub mod protection;
 pub mod questions;
 pub mod recording;

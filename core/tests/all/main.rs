@@ -9,7 +9,6 @@ mod circuit_breaker;
 mod client_history;
 mod client_load;
 mod clocks;
-mod compare;
 mod conditions;
 mod consensus_anomalies;
 mod coordination;

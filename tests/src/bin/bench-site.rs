@@ -154,18 +154,18 @@ fn frame_rate(server: &Server, name: &str, address: &str) -> Result<Value> {
     }))
 }
 
-/// Opens a tab of the search panel.
-fn open_search(server: &Server, address: &str, tab: &str) -> Result<Page> {
+/// Opens the search panel, and presses the button with this id.
+fn open_search(server: &Server, address: &str, id: &str) -> Result<Page> {
     let page = Page::open(&Visit::wide(), &server.url(address))?;
     page.wait_for(PLAY_BUTTON)?;
     page.key("x")?;
-    page.click(&format!("#search-tab-{tab}"))?;
+    page.click(&format!("#{id}"))?;
     Ok(page)
 }
 
 /// Measures the first and the last result of 2,000 continuations, including the start of the workers that is left.
 fn likelihood(server: &Server) -> Result<Value> {
-    let page = open_search(server, "#raft/figure-8-twin", "likelihood")?;
+    let page = open_search(server, "#raft/figure-8-twin", "search-tab-likelihood")?;
     let results = json!([".likelihood[data-samples]:not([data-samples='0'])", ".likelihood[data-done=true]"]);
     page.wait_for(".likelihood .measure")?;
     let times_ms = page.eval_with(TIMES_AFTER_CLICK, &[json!(".likelihood .measure"), results])?;
@@ -175,7 +175,7 @@ fn likelihood(server: &Server) -> Result<Value> {
 
 /// Measures the shortening of a run of 100 actions, including the start of the worker that is left.
 fn shortening(server: &Server) -> Result<Value> {
-    let page = open_search(server, HUNDRED_ACTIONS, "shorten")?;
+    let page = open_search(server, HUNDRED_ACTIONS, "search-tab-shorten")?;
     page.wait_for(".condition-line .button")?;
     let times_ms =
         page.eval_with(TIMES_AFTER_CLICK, &[json!(".condition-line .button"), json!([".is-found"])])?;
@@ -185,7 +185,7 @@ fn shortening(server: &Server) -> Result<Value> {
 
 /// Measures a search of Raft that stops at a million states, including the start of the worker that is left.
 fn model_checking(server: &Server) -> Result<Value> {
-    let page = open_search(server, "#raft@0", "check")?;
+    let page = open_search(server, "#raft@0", "ask-properties")?;
     page.wait_for(".explore .start")?;
     for (field, value) in [("#bound-states", 1_000_000), ("#bound-random-runs", 0)] {
         page.eval_with(SET_FIELD, &[json!(field), json!(value)])?;

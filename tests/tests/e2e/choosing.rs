@@ -43,7 +43,7 @@ fn choose_a_scenario_and_a_faulty_variant(page: &Page) -> Result<()> {
     page.click(".top-title button")?;
     assert_eq!(page.text("[aria-pressed=true].item")?, "Leader crash");
     let groups = text_of_all(page, ".scenarios h2")?;
-    assert_eq!(groups, ["Start here", "Faults", "Membership", "Faulty variants"]);
+    assert_eq!(groups, ["Start here", "Faults", "Membership", "Faulty variants", "Side by side"]);
     page.key("Escape")?;
     click_text(page, ".twins li:nth-child(3) .quiet", "See it break")?;
     titled(page, "Faulty variant: forget")

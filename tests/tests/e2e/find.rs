@@ -1,7 +1,7 @@
 //! Finding and shortening a run, and challenges.
 
 use crate::drafts::open_text;
-use crate::steps::{axe, click_text, ready, says, until_gone};
+use crate::steps::{ask, axe, click_text, ready, says, until_gone};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 use serde_json::json;
@@ -23,7 +23,7 @@ fn a_condition_is_suggested_or_completed_and_gets_each_of_the_three_verdicts() {
     Visit::wide().still().run("find", "#raft@0", |page| {
         ready(page)?;
         page.key("x")?;
-        page.click("#search-tab-find")?;
+        ask(page, "condition")?;
         fill(page, "find-states", "5000")?;
         take_a_suggestion_and_read_what_was_tested(page)?;
         complete_a_condition_and_open_its_run(page)?;
@@ -114,7 +114,7 @@ fn use_the_names_of_a_run_text_until_another_run_opens(page: &Page) -> Result<()
     click_text(page, "dialog button", "Play this text")?;
     until_gone(page, "dialog")?;
     page.key("x")?;
-    page.click("#search-tab-find")?;
+    ask(page, "condition")?;
     page.click("#condition")?;
     page.type_text("old is lead")?;
     page.key("ArrowDown")?;

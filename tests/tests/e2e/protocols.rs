@@ -1,8 +1,6 @@
 //! Opening protocols by name, and switching between them.
 
-use crate::steps::{
-    at_step, axe, open_check, open_run, ready, says, set_value, step, text_of_all, titled, until_gone,
-};
+use crate::steps::{at_step, axe, open_check, open_run, ready, says, set_value, step, titled, until_gone};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 
@@ -80,26 +78,4 @@ fn check_raft_without_symmetry(page: &Page) -> Result<()> {
     page.wait_for(".explore :is(.under-way, .outcome > *)")?;
     assert_eq!(page.count("dialog")?, 0);
     Ok(())
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_same_script_is_compared_on_several_protocols() {
-    Visit::wide().still().run("compare", "?panel=measures", |page| {
-        ready(page)?;
-        // The run's own measures arrive from the worker, and push the button down.
-        page.wait_for(".measured")?;
-        page.click(".compare .primary")?;
-        page.wait_until("return document.querySelectorAll('.compare .compared thead th').length === 4")?;
-        says(page, ".compare", "Done.")?;
-        let heads = text_of_all(page, ".compare .compared thead th")?;
-        assert_eq!(heads, ["Raft", "Multi-Paxos", "Paxos for each command", "PBFT"]);
-        let answered = "return [...document.querySelectorAll('.compare .compared tbody tr')][1].textContent";
-        assert_eq!(page.eval(answered)?, "Answered20/2020/2020/2020/20");
-        let fits = "const t = document.querySelector('.compare .compared'); return t.scrollWidth <= t.parentElement.clientWidth";
-        assert_eq!(page.eval(fits)?, true, "all four stand in the panel");
-        axe(page)?;
-        page.click(".compare .compared thead th:last-child button")?;
-        titled(page, "PBFT")
-    });
 }

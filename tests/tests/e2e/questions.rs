@@ -39,7 +39,7 @@ fn answer_a_listed_question_by_keyboard(page: &Page) -> Result<()> {
 
 fn build_a_condition_by_clicks_and_change_it(page: &Page) -> Result<()> {
     open_run(page, "raft@0")?;
-    page.click(".questions-own")?;
+    page.click("#ask-condition")?;
     page.wait_for("#condition:focus")?;
     for words in ["n3 …", "becomes …", "leader"] {
         click_text(page, "#condition-options[aria-busy=false] span", words)?;
@@ -57,7 +57,7 @@ fn build_a_condition_by_clicks_and_change_it(page: &Page) -> Result<()> {
 
 fn ask_under_other_parameters_and_in_another_system(page: &Page) -> Result<()> {
     open_run(page, "raft/figure-8-twin@0")?;
-    page.click("#search-tab-questions")?;
+    page.click("#search-tab-ask")?;
     page.click("[data-question=committed-entry-lost]")?;
     says(page, ".find-other-run", "twin-commit-old-term")?;
     page.eval("location.hash = 'byzantine-generals'")?;

@@ -240,10 +240,16 @@ pub(crate) fn figure_lines(page: &Page) -> Result<Vec<String>> {
     text_of_all(page, ".figures .hidden li")
 }
 
-/// Opens the search panel at the model checker's tab.
+/// In the open search panel, goes to the view for a typed `condition`, or to that for all `properties`.
+pub(crate) fn ask(page: &Page, kind: &str) -> Result<()> {
+    page.click("#search-tab-ask")?;
+    page.click(&format!("#ask-{kind}"))
+}
+
+/// Opens the search panel at the model checker.
 pub(crate) fn open_check(page: &Page) -> Result<()> {
     page.key("x")?;
-    page.click("#search-tab-check")
+    ask(page, "properties")
 }
 
 /// Waits for a field to be shown, sets its value, and fires `input` and `change`.

@@ -2,7 +2,7 @@
 
 use crate::search_and_history::bound;
 use crate::steps::{
-    at_step, axe, click_text, from_header, open_check, open_run, ready, resize, says, step, until_gone,
+    ask, at_step, axe, click_text, from_header, open_check, open_run, ready, resize, says, step, until_gone,
 };
 use anyhow::Result;
 use playground_tests::{Page, Visit};
@@ -17,7 +17,7 @@ const NO_NETWORK: &str = "window.real = window.fetch; \
 fn every_tool_says_that_the_worker_could_not_be_loaded_and_tries_again() {
     for (key, tab, tool, result) in [
         ("x", None, ".explore", ".explore .questions"),
-        ("x", Some("#search-tab-check"), ".explore", ".explore .outcome:is(.complete, .cut-short)"),
+        ("x", Some("#ask-properties"), ".explore", ".explore .outcome:is(.complete, .cut-short)"),
         ("h", None, ".history", ".history .because"),
         ("m", None, ".measures", ".measured"),
     ] {
@@ -76,7 +76,7 @@ fn zoom_the_diagram(page: &Page) -> Result<()> {
 
 fn reopen_the_search_as_it_was_left_and_switch_to_the_history(page: &Page) -> Result<()> {
     from_header(page, "Search runs")?;
-    page.click("#search-tab-check")?;
+    ask(page, "properties")?;
     page.wait_for(".explore .start")?;
     bound(page, "crashes", "3")?;
     page.click(".explore .heading button")?;

@@ -22,8 +22,8 @@ macro_rules! for_each_protocol {
 macro_rules! for_each_tool {
     ($call:ident) => {
         $crate::for_each_tool!($call:
-            catalogue course decoder diagram editor exercise history inspector lessons measures programs
-            recording search share slides teaching
+            catalogue course decoder diagram editor exercise history inspector lessons measures pairs
+            programs recording search share slides teaching
         );
     };
     ($call:ident: $($part:ident)*) => { $($call!($part);)* };

@@ -24,6 +24,7 @@ mod manual;
 mod mark_shape;
 pub mod narration;
 pub mod page;
+pub mod pair;
 pub mod panel;
 pub mod prose;
 pub mod question;

@@ -5,7 +5,10 @@ use super::{Index, entry, fragment, location, saved_position};
 use crate::parts;
 use crate::protocols::{self, Listing, PROGRAMS};
 use futures::future::{join_all, join3};
+use playground_course::address::Target;
 use playground_course::lesson::Lesson;
+use playground_course::pair::BESIDE_PREFIX;
+use playground_engine::recipe::{OtherSide, Recipe};
 use playground_program::catalogue::is_built_in_program;
 
 /// The panels that the query can ask for, with their parts.
@@ -35,13 +38,29 @@ impl Downloads {
     /// Returns the downloads for the run that a fragment or a whole URL names.
     pub fn of_run(text: &str) -> Self {
         let slug = fragment::slug(text).unwrap_or_default();
-        Self { title: Listing::find(&slug).map(|listing| listing.title), ..Self::default() }
-            .with_system(&slug)
+        let own = Self { title: Listing::find(&slug).map(|listing| listing.title), ..Self::default() }
+            .with_system(&slug);
+        match fragment::parse(text).map(|address| address.target) {
+            Ok(Target::Link { recipe: Recipe { other_side: Some(side), .. }, .. }) => {
+                own.with_pair(side.protocol.as_deref())
+            }
+            Ok(Target::Named { scenario: Some(id), .. }) if id.starts_with(BESIDE_PREFIX) => {
+                own.with_pair(id.strip_prefix(BESIDE_PREFIX))
+            }
+            _ => own,
+        }
+    }
+
+    /// Returns the downloads for giving the open run a second side.
+    pub fn of_other_side(side: &OtherSide) -> Self {
+        let slug = side.protocol.as_deref();
+        Self { title: slug.and_then(Listing::find).map(|listing| listing.title), ..Self::default() }
+            .with_pair(slug)
     }
 
     /// Returns the downloads for the runs of a lesson.
     pub fn of_lesson(lesson: &Lesson) -> Self {
-        lesson.pages.iter().fold(Self::default(), |downloads, page| downloads.with_system(&page.run.protocol))
+        lesson.pages.iter().flat_map(|page| page.run.systems()).fold(Self::default(), Self::with_system)
     }
 
     /// Returns the downloads for the address with which the page starts. If it names no run, the protocol `default` opens.
@@ -119,6 +138,11 @@ impl Downloads {
         named.fold(downloads, Self::with_part)
     }
 
+    /// Adds what shows a pair, and the system of its second side if that is another.
+    fn with_pair(self, slug: Option<&str>) -> Self {
+        slug.into_iter().fold(self.with_part(parts::PAIRS), Self::with_system)
+    }
+
     /// Adds the system `slug`. An unknown slug adds nothing: opening its run reports the mistake.
     fn with_system(self, slug: &str) -> Self {
         if is_built_in_program(slug) {
@@ -140,10 +164,9 @@ impl Downloads {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use playground_engine::recipe::Recipe;
 
     #[test]
-    fn a_run_needs_only_its_own_system_in_each_spelling_of_its_address() {
+    fn a_run_needs_only_its_own_systems_in_each_spelling_of_its_address() {
         let link = format!("https://example.org/?embed=1#{}@3", Recipe::new("multi-paxos").to_link());
         for address in ["multi-paxos", "#Multi-Paxos/first-minute", &link] {
             assert_eq!(Downloads::of_run(address).parts, ["multi-paxos"], "{address}");
@@ -157,6 +180,10 @@ mod tests {
                 title: Some("Chain replication")
             }
         );
+        let pair = Recipe { other_side: Some(OtherSide::new(Some("quorum"), "")), ..Recipe::new("raft") };
+        for address in ["raft/beside-quorum", &pair.to_link()] {
+            assert_eq!(Downloads::of_run(address).parts, ["raft", parts::PAIRS, "quorum"], "{address}");
+        }
         for address in ["", "#rafts", "#v1.!", "#slides"] {
             assert_eq!(Downloads::of_run(address), Downloads::default(), "{address}");
         }

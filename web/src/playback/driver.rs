@@ -9,7 +9,6 @@ use super::speed::Speed;
 use super::summary::{append_other_nodes, is_routine};
 use super::{FrameClock, Painter, Run, StepRange};
 use crate::ui::dom;
-use playground_course::live::later_time_us;
 use playground_engine::session::Ran;
 use playground_engine::time::Time;
 use playground_engine::tour::READING_MS;
@@ -37,6 +36,8 @@ pub(super) struct Driver {
     now_us: f64,
     pacer: Pacer,
     second_session: Option<SecondSession>,
+    /// The normal speed of a pair that plays, in simulated seconds per second.
+    pair_speed: f64,
     /// The frame whose summary stays on the screen while time goes on, and the wall time until which it stays.
     narrated: Option<(Rc<Frame>, f64)>,
     /// The step at which playback last stopped by itself.
@@ -90,6 +91,7 @@ impl Driver {
             now_us: 0.0,
             pacer: Pacer::default(),
             second_session: None,
+            pair_speed: 0.0,
             narrated: None,
             stopped_at: 0,
             clock: FrameClock::new(on_frame),
@@ -121,6 +123,9 @@ impl Driver {
         self.narrated = None;
         self.now_us = painter.now_us();
         self.pacer.resume_at(run.frame.step);
+        if run.pair.is_some() {
+            self.pair_speed = run.pair_speed();
+        }
         self.start(Motion::Playing { last_frame_ms: None });
     }
 
@@ -173,6 +178,7 @@ impl Driver {
                 let elapsed_ms = FrameClock::elapsed_ms(last_frame_ms, wall_ms);
                 self.motion = Motion::Playing { last_frame_ms: Some(wall_ms) };
                 let outcome = match speed {
+                    _ if run.pair.is_some() => self.play_pair(run, elapsed_ms, speed),
                     Speed::Story(factor) => self.play_story(run, elapsed_ms * factor, reduced_motion),
                     Speed::Clock(ratio) if run.is_live() => self.play_live(run, elapsed_ms, ratio),
                     // A tour must see every step, or its sentence could come after what it describes has changed.
@@ -284,9 +290,39 @@ impl Driver {
 
     /// Advances a live cluster that plays at `speed` by `elapsed_ms` of wall time.
     fn play_live(&mut self, run: &mut Run, elapsed_ms: f64, speed: f64) -> FrameOutcome {
-        self.now_us = later_time_us(&run.frame, self.now_us, elapsed_ms * 1_000.0, speed);
-        run.set_live_time(Some(Time(self.now_us as u64)));
+        self.now_us = run.later_time_us(self.now_us, elapsed_ms * 1_000.0, speed);
+        run.set_time(Some(Time(self.now_us as u64)));
         self.simulate(run, None)
+    }
+
+    /// Advances both sides of a pair by `elapsed_ms` of wall time. A pair has no guided speed, which would favour one side's story.
+    fn play_pair(&mut self, run: &mut Run, elapsed_ms: f64, speed: Speed) -> FrameOutcome {
+        let wall_us = elapsed_ms * 1_000.0;
+        self.now_us = match speed {
+            Speed::Story(factor) => run.later_time_us(self.now_us, wall_us, factor * self.pair_speed),
+            Speed::Clock(ratio) if run.is_live() => run.later_time_us(self.now_us, wall_us, ratio),
+            Speed::Clock(ratio) => self.now_us + wall_us * ratio,
+        };
+        let start_ms = dom::wall_ms();
+        let is_due = |run: &Run, now_us: f64| {
+            run.session.borrow().next_step_end().is_some_and(|end| end.us() as f64 <= now_us)
+        };
+        while is_due(run, self.now_us) && run.session.borrow_mut().step() {
+            if run.is_at_end() {
+                run.set_time(None);
+                return self.finish(run);
+            }
+            if dom::wall_ms() - start_ms > PLAY_BUDGET_MS {
+                // The simulation cannot keep up, so the displayed time waits for it.
+                self.now_us = run.session.borrow().now().us() as f64;
+                break;
+            }
+        }
+        if run.frame.next_at.is_none() && run.is_frame_current() {
+            return self.finish(run);
+        }
+        run.set_time(Some(Time(self.now_us as u64)));
+        if run.capture_frame_if_due() { FrameOutcome::Stepped } else { FrameOutcome::Unchanged }
     }
 
     /// Summarises the last marked step after `step_before`, if there is one.

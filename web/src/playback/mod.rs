@@ -25,6 +25,6 @@ pub mod tour;
 pub use clock::FrameClock;
 pub use painter::{PaintGuard, Painter};
 pub use player::{Player, PlayerEvent};
-pub use run::{LARGE_CLUSTER_NODES, LINK_FULL, Run, StepRange, TimeWindow, Zoom, fits_link};
+pub use run::{LARGE_CLUSTER_NODES, LINK_FULL, Pair, Run, StepRange, TimeWindow, Zoom, fits_link};
 pub use seek::Seek;
 pub use session::SharedSession;

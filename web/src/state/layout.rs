@@ -80,7 +80,7 @@ pub enum Selection {
 pub enum Tool {
     /// The model checker and the other searches.
     Search,
-    /// Measures, sweeps and comparisons.
+    /// Measures and sweeps.
     Measures,
     /// The clients' history and its check.
     History,
@@ -88,7 +88,7 @@ pub enum Tool {
     Program,
 }
 
-/// A tab of the search panel.
+/// What the search panel shows. The first three are the views of its tab *Ask*.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum SearchTab {
     /// The list of predefined questions about the system.
@@ -102,8 +102,6 @@ pub enum SearchTab {
     Shorten,
     /// The likelihood of the run's outcome over its steps.
     Likelihood,
-    /// The choice of a run to show beside the open one.
-    Compare,
 }
 
 /// What the side panel shows.
@@ -131,6 +129,8 @@ pub enum DialogKind {
     Help,
     /// Links, text and pictures of the run.
     Share,
+    /// What the run can be compared with.
+    Compare,
     /// The search of the whole site.
     Search,
     /// The catalogue of systems.

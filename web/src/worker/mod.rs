@@ -9,8 +9,8 @@
 //! | [`start`] | the worker | loads the server, and reports a panic |
 //! | [`server`], `any_task` | the worker | reads requests, and runs tasks in slices |
 //!
-//! The `Job` trait has only a name and types, so the page loads no job's code. Two runs are compared in the page's thread,
-//! though, because the page then steps through both. The listed questions come from the worker, which keeps their texts out of the page.
+//! The `Job` trait has only a name and types, so the page loads no job's code. The listed questions come from the worker,
+//! which keeps their texts out of the page.
 //!
 //! A job that finds a protocol missing is dropped, and starts again once that protocol has loaded. This is safe because jobs are
 //! deterministic. So code that opens a lesson or a run text need not know which systems it names.

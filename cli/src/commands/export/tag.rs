@@ -29,7 +29,7 @@ impl Tag {
         let entry = catalogue().entry_of(&recipe)?;
         let scenario = match run {
             Run::Address(Address { target: Target::Named { scenario, .. }, .. }) => {
-                entry.scenarios.iter().find(|own| scenario.as_ref().is_none_or(|id| id == own.id))
+                entry.named_runs().find(|own| scenario.as_ref().is_none_or(|id| id == own.id))
             }
             _ => None,
         };

@@ -8,7 +8,9 @@ mod renaming;
 mod translation;
 mod trial;
 
-pub(super) use actions::{TimedAction, actions_of, message_of};
+#[doc(hidden)]
+pub use actions::{TimedAction, visit_actions};
+pub(super) use actions::{actions_of, message_of};
 pub(super) use renaming::repeat_renamed;
 pub(super) use trial::{Trial, TrialEnd};
 

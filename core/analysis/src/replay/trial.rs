@@ -50,10 +50,7 @@ impl Trial {
         let mut run = Attempt { trial: self, session, evaluator };
         let ended = actions.into_iter().take_while(|action| action.at <= self.until).find_map(|action| {
             let events = match (self.ties, previous.replace(action)) {
-                (Ties::Kept, Some(last)) if last.at == action.at => {
-                    action.events_before.saturating_sub(last.events_before)
-                }
-                (Ties::Kept, _) => action.events_before,
+                (Ties::Kept, last) => action.events_since(last),
                 (Ties::After, last) if action.step == last.map_or(0, |last| last.step + 1) => 0,
                 (Ties::After, _) => u64::MAX,
             };

@@ -7,7 +7,7 @@ mod actions;
 mod causes;
 pub mod front;
 mod narration;
-mod nodes;
+pub(crate) mod nodes;
 mod playback;
 mod requests;
 
@@ -23,10 +23,13 @@ use playground_engine::recipe::Recipe;
 use playground_engine::script::Aliases;
 use playground_engine::session::Session;
 use playground_engine::time::{MS, Time};
+use playground_engine::toolkit::client::START_MS;
 use playground_engine::view::{FlightFate, FlightFrame, Frame};
 
 /// Maximum number of steps that are played before a live cluster is shown.
 const START_STEPS_MAX: u64 = 2_000;
+/// The time that a cluster gets to elect its first leader before it is measured or compared, in milliseconds.
+pub const WARM_UP_MS: u64 = 2_000;
 /// The factor by which time passes faster while no message travels.
 const QUIET_FACTOR: f64 = 4.0;
 /// The longest wall time between two steps while no message travels, in microseconds.
@@ -50,7 +53,14 @@ pub fn recipe(entry: &Entry) -> Recipe {
 /// A setting is invalid, or the lines fail under the system's own settings.
 pub fn open(entry: &Entry, start: &Recipe) -> Result<Session, OpenError> {
     let mut session = entry.open(start)?;
-    match Aliases::default().play(&mut session, entry.meta.live_start, START_STEPS_MAX) {
+    let load_start_ms =
+        session.params().iter().find(|(spec, _)| spec.id == START_MS.id).map_or(0, |(_, ms)| ms);
+    // `live_start` waits only for this system's leader, and not for that of another system beside it.
+    let lines = match load_start_ms.max(if start.systems().count() > 1 { WARM_UP_MS } else { 0 }) {
+        0 => entry.meta.live_start.into(),
+        ms => format!("run {ms} ms\n{}", entry.meta.live_start),
+    };
+    match Aliases::default().play(&mut session, &lines, START_STEPS_MAX) {
         Ok(_) => Ok(session),
         Err(error) if *start == recipe(entry) => {
             Err(OpenError::Unplayable { id: LIVE_NAME.into(), why: error.to_string() })
@@ -75,6 +85,7 @@ pub fn suggestion(entry: &Entry, run: &Recipe) -> Option<&'static str> {
             && has_own_params
             && own.node_numbers == run.node_numbers
             && own.regions == run.regions
+            && run.other_side.is_none()
     })
 }
 

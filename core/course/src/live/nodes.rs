@@ -4,25 +4,25 @@ use playground_engine::session::Session;
 use playground_engine::view::{Frame, MarkKind, MemberKind, NodeFrame, Status};
 
 /// The nodes that a main action names by a role, a prefix or a name.
-pub(super) struct Group<'a> {
-    pub(super) session: &'a Session,
-    pub(super) frame: &'a Frame,
+pub(crate) struct Group<'a> {
+    pub(crate) session: &'a Session,
+    pub(crate) frame: &'a Frame,
     /// Empty for any node.
     name: &'static str,
 }
 
 impl<'a> Group<'a> {
-    pub(super) fn new(session: &'a Session, frame: &'a Frame, name: &'static str) -> Self {
+    pub(crate) fn new(session: &'a Session, frame: &'a Frame, name: &'static str) -> Self {
         let named = Self { session, frame, name };
         let exists = named.is_role() || frame.nodes.iter().any(|node| named.contains(node));
         Self { name: if exists { name } else { "" }, ..named }
     }
 
-    pub(super) fn is_any(&self) -> bool {
+    pub(crate) fn is_any(&self) -> bool {
         self.name.is_empty()
     }
 
-    pub(super) fn is_role(&self) -> bool {
+    pub(crate) fn is_role(&self) -> bool {
         self.session.meta().roles.contains(&self.name)
     }
 
@@ -32,12 +32,12 @@ impl<'a> Group<'a> {
     }
 
     /// Returns the group's running nodes.
-    pub(super) fn running(&self) -> Vec<&'a NodeFrame> {
+    pub(crate) fn running(&self) -> Vec<&'a NodeFrame> {
         self.frame.nodes.iter().filter(|node| node.status == Status::Up && self.contains(node)).collect()
     }
 
     /// Returns the reason why an action is not possible if the group has no running node.
-    pub(super) fn why_none(&self) -> String {
+    pub(crate) fn why_none(&self) -> String {
         if self.is_role() {
             format!("there was no {} at that moment", self.name)
         } else {
@@ -46,7 +46,7 @@ impl<'a> Group<'a> {
     }
 
     /// Returns the running node that a fault hits. Of several leaders, this is the leader that was elected last.
-    pub(super) fn target(&self) -> Result<&'a NodeFrame, String> {
+    pub(crate) fn target(&self) -> Result<&'a NodeFrame, String> {
         let mut nodes = if self.is_any() { replicas(self.session, self.frame) } else { self.running() };
         nodes.retain(|node| node.status == Status::Up);
         let marks = self.session.marks().iter().rev();
@@ -58,7 +58,7 @@ impl<'a> Group<'a> {
 }
 
 /// Returns the largest group of servers whose names have one prefix, such as the acceptors of Paxos.
-pub(super) fn replicas<'a>(session: &Session, frame: &'a Frame) -> Vec<&'a NodeFrame> {
+pub(crate) fn replicas<'a>(session: &Session, frame: &'a Frame) -> Vec<&'a NodeFrame> {
     let servers = Vec::from_iter(frame.nodes.iter().filter(|node| node.kind == MemberKind::Server));
     let prefix_of = |node| prefix(original_name(session, node));
     let groups = servers.chunk_by(|one, other| prefix_of(one) == prefix_of(other));
@@ -66,7 +66,7 @@ pub(super) fn replicas<'a>(session: &Session, frame: &'a Frame) -> Vec<&'a NodeF
 }
 
 /// Returns a name such as `n1`, even if the node has a story name.
-pub(super) fn original_name<'a>(session: &'a Session, node: &NodeFrame) -> &'a str {
+pub(crate) fn original_name<'a>(session: &'a Session, node: &NodeFrame) -> &'a str {
     &session.members()[node.id.index()].name
 }
 

@@ -16,6 +16,7 @@ mod live;
 mod live_goals;
 mod missing;
 mod offers;
+mod pairs;
 mod progress;
 mod real_failures;
 mod slide_pictures;

@@ -136,7 +136,12 @@ impl Entry {
         scenario.group.unwrap_or(if has_start { Group::Faults } else { Group::Start })
     }
 
-    /// Plays a scenario to its end, then seeks to the step at which it opens.
+    /// Returns the scenarios, and then the prepared pairs.
+    pub fn named_runs(&self) -> impl Iterator<Item = &'static Scenario> + use<> {
+        self.scenarios.iter().chain(self.meta.pairs)
+    }
+
+    /// Plays a scenario or a prepared pair to its end, then seeks to the step at which it opens.
     ///
     /// # Errors
     /// There is no such scenario, or its text can't be played.
@@ -147,7 +152,7 @@ impl Entry {
     /// Like [`Entry::scenario`], with the defaults of an earlier revision.
     #[doc(hidden)]
     pub fn scenario_in(&self, id: &str, revision: u32) -> Result<Opened, OpenError> {
-        let scenario = self.scenarios.iter().find(|scenario| scenario.id == id);
+        let scenario = self.named_runs().find(|scenario| scenario.id == id);
         let scenario = scenario.ok_or_else(|| OpenError::UnknownScenario { id: shortened(id) })?;
         let mut session = self.open(&revisions::scenario_start(self.meta, scenario, revision))?;
         let opens_at = play_on(&mut session, scenario.text)

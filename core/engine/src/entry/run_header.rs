@@ -1,4 +1,4 @@
-//! The lines that begin a run: `protocol`, then `with`, `seed`, `name`, `given` and the lines about regions, in any order.
+//! The lines that begin a run: `protocol`, then `with`, `seed`, `name`, `given`, `compare with` and the lines about regions, in any order.
 
 use super::given_rows::{GivenRows, split_row};
 use super::{Entry, OpenError, Systems};
@@ -7,7 +7,7 @@ use crate::base::suggest::{did_you_mean, folded, suggestion};
 use crate::language::{
     Cast, ParseError, Place, ScriptError, Source, Words, is_among, is_named_schedule, is_region_line, quoted,
 };
-use crate::run::recipe::{PARAMS_MAX, Recipe};
+use crate::run::recipe::{OtherSide, PARAMS_MAX, Recipe};
 use crate::spec::param::{ParamKind, ParamSpec, Params, node_numbers};
 use crate::stored::renamed_labels::is_earlier_name;
 use crate::stored::revisions;
@@ -29,6 +29,7 @@ pub(super) struct Header<'a> {
     /// The lines about regions, which may use those names.
     region_lines: Vec<Words<'a>>,
     given: Option<GivenRows<'a>>,
+    other_side: Option<Box<OtherSide>>,
     /// Whether a line sets the parameter `n`, whose value is otherwise the number of given rows.
     has_size: bool,
     /// The first line after the header.
@@ -61,6 +62,7 @@ impl<'a> Header<'a> {
             name_lines: vec![],
             region_lines: vec![],
             given: None,
+            other_side: None,
             has_size: false,
             next: None,
         };
@@ -71,6 +73,13 @@ impl<'a> Header<'a> {
             let mut words = words?;
             if is_region_line(entry.meta, &words) {
                 this.region_lines.push(words);
+                continue;
+            }
+            let place = words.place();
+            if words.takes("compare with") {
+                if this.other_side.replace(other_side(systems, entry, &mut words)?).is_some() {
+                    return Err(place.error("a pair has two sides: wanted only one line “compare with”"));
+                }
                 continue;
             }
             if this.settings(&mut words)? || this.given_state(&mut words)? {
@@ -159,7 +168,7 @@ impl<'a> Header<'a> {
             recipe.names = cast.story.for_recipe();
             recipe.regions = cast.read_regions(&mut self.region_lines)?;
         }
-        Ok(Recipe { given, ..recipe })
+        Ok(Recipe { given, other_side: self.other_side.clone(), ..recipe })
     }
 
     /// Opens `recipe`, and returns its members. An error points at a row of the given state, or at the line that sets parameters.
@@ -182,6 +191,56 @@ pub(super) fn protocol_name(words: &mut Words<'_>) -> Option<(Place, String)> {
         words.takes("=");
         (words.place(), words.take_until(&["with", "seed", ","]))
     })
+}
+
+/// Reads what follows `compare with` in a run of `first`: settings, another system, or another system and its settings.
+fn other_side(
+    systems: &dyn Systems,
+    first: &Entry,
+    words: &mut Words<'_>,
+) -> Result<Box<OtherSide>, ParseError> {
+    if words.is_at_end() {
+        return Err(words.wanted("a setting or a system, such as “pre-vote on” or “quorum”"));
+    }
+    let must_be_system = words.takes("protocol");
+    let place = words.place();
+    let slug = words.take_span(PHRASE_WORDS_MAX, |name, next| {
+        let is_name = is_among(next, &["", ",", "with"]) && param_named(first.meta.params, name).is_none();
+        systems.slug_named(name).filter(|_| is_name && !name.ends_with(','))
+    });
+    if must_be_system && slug.is_none() {
+        return Err(place.error(format!(
+            "{}{}",
+            systems.unknown(words.peek()),
+            systems.suggestion(words.peek())
+        )));
+    }
+    let meta = slug
+        .map_or(Ok(first), |slug| systems.find(slug))
+        .map_err(|error| place.error(error.to_string()))?
+        .meta;
+    words.takes(",");
+    words.takes("with");
+    let mut params = Params::defaults(meta.params);
+    let mut named = vec![];
+    while !words.is_at_end() {
+        let (place, hint) = (words.place(), systems.suggestion(words.peek()));
+        let is_system_possible = slug.is_none() && named.is_empty() && !hint.is_empty();
+        let spec = setting(&mut params, words);
+        named.push(spec.map_err(|error| if is_system_possible { error.with_hint(&hint) } else { error })?.id);
+        if !params.node_numbers().is_empty() {
+            return Err(place.error("both sides of a pair have the same node numbers: wanted a count"));
+        }
+        words.takes_any(&[", and", ",", "and"]);
+    }
+    let settings =
+        params.iter().filter(|(spec, _)| named.contains(&spec.id)).map(|(spec, value)| spec.setting(value));
+    let side =
+        OtherSide::new(slug.filter(|slug| *slug != first.meta.slug), &Vec::from_iter(settings).join(", "));
+    if side.protocol.is_none() && side.settings.is_empty() {
+        return Err(place.error("both sides would be the same: wanted a setting, or another system"));
+    }
+    Ok(side)
 }
 
 /// Returns the error for a first line that names no protocol.

@@ -57,7 +57,6 @@ pub(crate) use source::{Source, cleaned, is_output, lines_of};
 pub(crate) use statement::{Line, Shown, Statement};
 pub use words::without_comment;
 pub(crate) use words::{Place, Words, is_among, quoted};
-pub use write::operation_text;
 pub(crate) use write::{write_recipe, write_timed_commands};
 
 /// Maximum size of a script, in bytes.

@@ -30,21 +30,23 @@ pub(crate) fn write_recipe(
     let params = session.meta().params.iter().filter_map(|spec| {
         let changed = begins.params.iter().find(|(id, _)| id == spec.id).map(|(_, value)| *value);
         // The number of given rows takes the place of the default size.
-        let (id, value) = match begins.given.len() as u64 {
+        let value = match begins.given.len() as u64 {
             rows @ 1.. if spec.id == node_numbers::SIZE => {
-                (spec.id, Some(changed.unwrap_or(spec.default_value())).filter(|size| *size != rows)?)
+                Some(changed.unwrap_or(spec.default_value())).filter(|size| *size != rows)?
             }
-            _ => (spec.id, changed?),
+            _ => changed?,
         };
-        let value = spec.show(value);
-        // A comma separates parameters, so a value that contains one is quoted.
-        Some(if value.contains(',') { format!("{id} \"{value}\"") } else { format!("{id} {value}") })
+        Some(spec.setting(value))
     });
     let nodes =
         node_numbers::text_of(&begins.node_numbers).map(|list| format!("{} {list}", node_numbers::NAME));
     let params: Vec<_> = params.chain(nodes).collect();
     if !params.is_empty() {
         writer.line(&format!("with {}", params.join(", ")));
+    }
+    if let Some(side) = &begins.other_side {
+        let parts = side.protocol.iter().chain([&side.settings]).filter(|part| !part.is_empty());
+        writer.line(&format!("compare with {}", Vec::from_iter(parts.cloned()).join(", ")));
     }
     if begins.seed != 1 {
         writer.line(&format!("seed {}", begins.seed));
@@ -260,7 +262,7 @@ impl Writer {
 }
 
 /// Formats an operation with its arguments: `puts x 3 via n2`.
-pub fn operation_text(spec: &'static OperationSpec, args: &[u64]) -> String {
+fn operation_text(spec: &'static OperationSpec, args: &[u64]) -> String {
     if let Some(phrase) = spec.declared_phrase(args).filter(|_| spec.verb.is_some()) {
         return third_person(&phrase);
     }

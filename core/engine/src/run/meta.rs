@@ -4,6 +4,7 @@ use super::advice::Advice;
 use super::given::RowSpec;
 use super::measure::Measure;
 use super::program_source::ProgramSource;
+use super::scenario::Scenario;
 use super::slider::Slider;
 use super::tour::Tour;
 use crate::base::suggest::identifier_words;
@@ -83,6 +84,9 @@ pub struct Meta {
     pub has_large_diagram: bool,
     /// A guided run for a user who is new to the protocol.
     pub tour: Option<&'static Tour>,
+    /// The prepared pairs, whose ids are addresses like those of scenarios. A pair with another system has the id `beside-SLUG`,
+    /// so that the page knows what to download.
+    pub pairs: &'static [Scenario],
     /// The two to four actions that the page always offers. By default they are the first write and read, a crash and a partition.
     pub main_actions: &'static [MainAction],
     /// The parameters of a live cluster that differ from the defaults, for example to leave all requests to the user.
@@ -139,6 +143,7 @@ impl Meta {
             shared_marks: &[],
             has_large_diagram: false,
             tour: None,
+            pairs: &[],
             main_actions: &[],
             live_params: &[],
             live_node_numbers: &[],

@@ -43,12 +43,32 @@ pub struct Recipe {
     pub given: Vec<String>,
     /// The regions in which the nodes are placed.
     pub regions: Regions,
+    /// If the run is the first side of a pair, how the second side differs.
+    pub other_side: Option<Box<OtherSide>>,
     /// The only source of randomness.
     pub seed: u64,
     /// The commands, each with the step that it follows: `(12, c)` makes `c` step 13. Steps are strictly increasing.
     pub commands: Vec<(u64, Command)>,
     /// The length of the run, in steps.
     pub length: u64,
+}
+
+/// How the second side of a pair differs from the first. It repeats the first side's commands, and has no effect on the first side.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct OtherSide {
+    /// The slug of its system; `None` for the system of the first side.
+    pub protocol: Option<String>,
+    /// Its own parameters, as after `with` in a run text: `r 1, w 1`. May be empty.
+    pub settings: String,
+    /// The revision whose rules another system has.
+    pub revision: u32,
+}
+
+impl OtherSide {
+    /// Creates a side with today's rules.
+    pub fn new(protocol: Option<&str>, settings: &str) -> Box<Self> {
+        Box::new(Self { protocol: protocol.map(Into::into), settings: settings.into(), revision: REVISION })
+    }
 }
 
 impl Recipe {
@@ -63,6 +83,7 @@ impl Recipe {
             names: vec![],
             given: vec![],
             regions: Regions::default(),
+            other_side: None,
             seed: 1,
             commands: vec![],
             length: 0,
@@ -85,6 +106,7 @@ impl Recipe {
             names: self.names.clone(),
             given: self.given.clone(),
             regions: self.regions.clone(),
+            other_side: self.other_side.clone(),
             commands: vec![],
             length: 0,
             ..*self
@@ -119,6 +141,12 @@ impl Recipe {
         }
     }
 
+    /// Returns the slug of the run's system, and that of the other side's system if that is another.
+    pub fn systems(&self) -> impl Iterator<Item = &str> {
+        let other = self.other_side.as_ref().and_then(|side| side.protocol.as_deref());
+        [self.protocol.as_str()].into_iter().chain(other)
+    }
+
     /// Returns the fields that tell two runs apart.
     fn identity(&self) -> impl Eq + Hash {
         let Self {
@@ -130,11 +158,12 @@ impl Recipe {
             names,
             given,
             regions,
+            other_side,
             seed,
             commands,
             length,
         } = self;
-        (protocol, revision, params, node_numbers, names, given, regions, seed, commands, length)
+        (protocol, revision, params, node_numbers, names, given, regions, other_side, seed, commands, length)
     }
 }
 

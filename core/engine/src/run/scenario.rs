@@ -4,7 +4,8 @@
 //! [`Director`](crate::scenario::Director) plays the few runs that need loops.
 
 use super::meta::Meta;
-use super::recipe::Recipe;
+use super::recipe::{OtherSide, Recipe};
+use crate::base::regions::Regions;
 
 /// A named run.
 #[derive(Debug, Clone, Copy)]
@@ -25,6 +26,10 @@ pub struct Scenario {
     pub node_numbers: &'static [u64],
     /// The rows of the given state, if the scenario has one.
     pub given: &'static [&'static str],
+    /// The names of the regions, over which the nodes are spread evenly.
+    pub regions: &'static [&'static str],
+    /// For a pair, the slug of the other side's system, which is empty for the same system, and the other side's settings.
+    pub other_side: Option<(&'static str, &'static str)>,
     /// The seed.
     pub seed: u64,
     /// The run text, without its header.
@@ -45,11 +50,22 @@ pub enum Group {
 }
 
 impl Scenario {
-    /// Returns the initial recipe for its protocol: the scenario's parameters, given state and seed, without commands.
+    /// Returns the initial recipe for its protocol: the scenario's settings and seed, without commands.
     pub fn begins(&self, meta: &Meta) -> Recipe {
         let params = self.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
         let given = self.given.iter().map(|row| (*row).into()).collect();
-        Recipe { params, node_numbers: self.node_numbers.into(), given, seed: self.seed, ..Recipe::of(meta) }
+        let side = |(slug, settings): (&str, &str)| {
+            OtherSide::new(Some(slug).filter(|slug| !slug.is_empty()), settings)
+        };
+        Recipe {
+            params,
+            node_numbers: self.node_numbers.into(),
+            given,
+            regions: Regions::named(self.regions),
+            other_side: self.other_side.map(side),
+            seed: self.seed,
+            ..Recipe::of(meta)
+        }
     }
 }
 
@@ -77,13 +93,15 @@ impl Scenario {
 /// | `[("begin", 0)]` | parameter overrides, as links store them: a flag is 0 or 1, a choice is its index from 0 |
 /// | `seed 7` | the seed; 1 if omitted |
 /// | `given ["1 1", "1 2"]` | optional, after the seed: the rows of a given state |
+/// | `regions ["West", "East"]` | optional, after those: the regions |
+/// | `beside ("", "pre-vote on")` | optional, after those, and only in [`Meta::pairs`]: the [other side](Scenario::other_side) |
 /// | `"g1 hears …"` | the caption: one or two sentences on what to watch for |
 /// | `ends "Nobody is tired."` | optional, after the caption: the outcome, shown at the last step |
 /// | `"open here …"` | the run, in the [run language](crate::script), without its header |
 /// | `#[Start]` before the id | optional: the [`Group`](crate::scenario::Group) under which it is listed |
 #[macro_export]
 macro_rules! scenarios {
-    (list $list:ident; $($(#[$group:ident])? $id:literal = $title:literal, $params:tt $(seed $seed:literal)? $(given [$($row:literal),+ $(,)?])?, $caption:literal $(ends $ends:literal)?, $text:expr;)*) => {
+    (list $list:ident; $($(#[$group:ident])? $id:literal = $title:literal, $params:tt $(seed $seed:literal)? $(given [$($row:literal),+ $(,)?])? $(regions [$($region:literal),+])? $(beside $other:tt)?, $caption:literal $(ends $ends:literal)?, $text:expr;)*) => {
         /// The protocol's scenarios. The first is the default.
         #[allow(unreachable_pub, reason = "scenarios may be a module's own")]
         pub const $list: &[$crate::scenario::Scenario] = &[$($crate::scenario::Scenario {
@@ -95,6 +113,8 @@ macro_rules! scenarios {
             params: &$params,
             node_numbers: &[],
             given: &[$($($row),+)?],
+            regions: &[$($($region),+)?],
+            other_side: [$(Some($other),)? None][0],
             seed: [$($seed,)? 1][0],
             text: $text,
         }),*];

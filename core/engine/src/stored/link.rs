@@ -13,7 +13,9 @@ use crate::base::id::NodeId;
 use crate::base::regions::{REGIONS_MAX, ROUND_TRIP_MS_MAX, Region};
 use crate::run::given::{ROW_CHARS_MAX, ROWS_MAX};
 use crate::run::program_source::{PROGRAM_PREFIX, ProgramSource};
-use crate::run::recipe::{COMMANDS_MAX, LENGTH_MAX, LIST_MAX, NAME_CHARS_MAX, PARAMS_MAX, REVISION, Recipe};
+use crate::run::recipe::{
+    COMMANDS_MAX, LENGTH_MAX, LIST_MAX, NAME_CHARS_MAX, OtherSide, PARAMS_MAX, REVISION, Recipe,
+};
 use base64ct::{Base64UrlUnpadded, Encoding};
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -32,6 +34,10 @@ const ROW_PREFIX: &str = "given ";
 const REGION_PREFIX: &str = "region ";
 /// The key of each round trip of the region before it.
 const ROUND_TRIP_KEY: &str = "to ";
+/// What the key of a pair's other side begins with: `other quorum:r 1`. The slug may be empty, and the value is the revision.
+const OTHER_SIDE_PREFIX: &str = "other ";
+/// Maximum length of the settings of a pair's other side, in characters.
+const SETTINGS_CHARS_MAX: usize = 2_000;
 /// The node of the [`Command::Answer`] that stands for a [`Command::Reseed`]. No roster is this long.
 const EVERY_NODE: NodeId = NodeId(u16::MAX);
 
@@ -40,7 +46,7 @@ const EVERY_NODE: NodeId = NodeId(u16::MAX);
 struct Payload {
     protocol: String,
     /// The parameters that differ from the defaults of the link's revision, the node numbers, the story names, the revision unless it is 0,
-    /// the rows of the given state, and the regions.
+    /// the rows of the given state, the regions, and the other side of a pair.
     pairs: Vec<(String, u64)>,
     seed: u64,
     commands: Vec<(u64, Command)>,
@@ -62,6 +68,10 @@ impl Payload {
                 .push((nodes.iter().fold(format!("{REGION_PREFIX}{name}"), |key, node| key + " " + node), 0));
             pairs.extend(round_trips_ms.iter().map(|ms| (ROUND_TRIP_KEY.into(), u64::from(*ms))));
         }
+        if let Some(OtherSide { protocol, settings, revision }) = recipe.other_side.as_deref() {
+            let slug = protocol.as_deref().unwrap_or_default();
+            pairs.push((format!("{OTHER_SIDE_PREFIX}{slug}:{settings}"), u64::from(*revision)));
+        }
         for (_, command) in &mut commands {
             if let Command::Reseed(seed) = *command {
                 *command =
@@ -82,9 +92,14 @@ impl Payload {
         }
         let mut recipe = Recipe { revision: 0, seed, commands, length, ..Recipe::new(&protocol) };
         for (key, value) in pairs {
+            let revision = || value.try_into().ok().filter(|own| *own <= REVISION).ok_or(LinkError::Revision);
             if key == REVISION_KEY {
-                recipe.revision =
-                    (value.try_into().ok().filter(|own| *own <= REVISION)).ok_or(LinkError::Revision)?;
+                recipe.revision = revision()?;
+            } else if let Some((slug, settings)) =
+                key.strip_prefix(OTHER_SIDE_PREFIX).and_then(|own| own.split_once(':'))
+            {
+                let side = OtherSide::new(Some(slug).filter(|slug| !slug.is_empty()), settings);
+                recipe.other_side = Some(Box::new(OtherSide { revision: revision()?, ..*side }));
             } else if let Some(row) = key.strip_prefix(ROW_PREFIX) {
                 recipe.given.push(row.into());
             } else if let Some(words) = key.strip_prefix(REGION_PREFIX) {
@@ -193,9 +208,8 @@ impl Recipe {
             return Err(LinkError::Regions);
         }
         let placed = self.regions.0.iter().flat_map(|region| region.nodes.iter().chain([&region.name]));
-        for name in
-            self.params.iter().map(|(name, _)| name).chain(story).chain(placed).chain([&self.protocol])
-        {
+        let names = self.params.iter().map(|(name, _)| name).chain(story).chain(placed);
+        for name in names.map(String::as_str).chain(self.systems()) {
             cap("characters in a name", name.chars().count(), NAME_CHARS_MAX)?;
             if !name.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '.') {
                 return Err(LinkError::Name);
@@ -205,6 +219,12 @@ impl Recipe {
         for row in &self.given {
             cap("characters in a row", row.chars().count(), ROW_CHARS_MAX)?;
             if row.contains(char::is_control) {
+                return Err(LinkError::Name);
+            }
+        }
+        if let Some(side) = &self.other_side {
+            cap("characters in its settings", side.settings.chars().count(), SETTINGS_CHARS_MAX)?;
+            if side.settings.contains(char::is_control) {
                 return Err(LinkError::Name);
             }
         }

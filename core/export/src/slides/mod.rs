@@ -6,6 +6,7 @@ mod tests;
 mod text;
 
 use crate::paint::{Glyphs, Page, Pdf};
+use crate::pair::SecondSide;
 use crate::{Error, Exported, FontFile, Progress, Size, words};
 use playground_course::slides::{Deck, Slide, SlidePicture};
 use playground_engine::session::Session;
@@ -13,7 +14,11 @@ use playground_engine::view::Lens;
 use playground_scene::Palette;
 use playground_scene::geometry::Point;
 use playground_scene::slide::{Room, Survey};
+use playground_scene::stage::pair;
 use playground_service::{Catalogue, Status, Task};
+
+/// The magnification of a pair.
+const PAIR_ZOOM: f64 = 1.2;
 
 /// The export of a [`Deck`] as 16:9 slides. Each call of `advance` paints one slide.
 pub struct ExportSlides {
@@ -56,6 +61,7 @@ impl Task for ExportSlides {
         // A missing system is found before any slide is painted.
         for slide in &deck.slides {
             catalogue.entry_of(&slide.run).map_err(Error::new)?;
+            slide.run.systems().try_for_each(|slug| catalogue.find(slug).map(drop)).map_err(Error::new)?;
         }
         let pdf = Some(Pdf::new(&deck.title));
         let report = Err(Error::new("the export is not finished"));
@@ -97,9 +103,20 @@ fn paint(catalogue: Catalogue, deck: &Deck, slide: &Slide, glyphs: &mut Glyphs) 
     let entry = catalogue.entry_of(&slide.run).map_err(Error::new)?;
     let mut session = entry.open(&slide.run).map_err(Error::new)?;
     session.seek(slide.run.length);
-    let layout = text::lay_out(deck, slide, &warnings(&mut session, shows_more))?;
+    let second = SecondSide::open(catalogue, &session)?;
+    // The sides of a pair have their own warnings.
+    let warnings = if second.is_some() { vec![] } else { warnings(&mut session, shows_more) };
+    let layout = text::lay_out(deck, slide, &warnings)?;
     let mut page = Page::new(&layout.words, Palette::Color, glyphs);
     let room = layout.room;
+    if let Some(mut second) = second {
+        let sides = second.sides(&mut session);
+        let (width, height) = (room.w / PAIR_ZOOM, room.h / PAIR_ZOOM);
+        let words_height = pair::still(&sides, width, height, false).height - height;
+        let picture = pair::still(&sides, width, (height - words_height).max(height / 2.0), false);
+        page.add(&picture, Point::new(room.x, room.y), PAIR_ZOOM.min(room.h / picture.height), glyphs);
+        return Ok(page);
+    }
     let still = Survey::of(&mut session, slide.plays_from).still(&Room {
         needs_topology,
         needed_figure,

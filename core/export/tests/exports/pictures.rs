@@ -277,3 +277,13 @@ fn an_exercise_is_written_with_its_evidence() {
     assert!(!file(Evidence::Clocks(Clocks::Lamport), Format::Svg).contains("(1,1)"));
     assert!(file(Evidence::Nothing, Format::Pdf).starts_with("%PDF"));
 }
+
+#[test]
+fn the_picture_of_a_pair_has_the_title_and_the_outcome_of_each_side() {
+    let session = find("primary-backup").unwrap().scenario("async-and-sync").unwrap().session;
+    let picture = text_of(&session, svg(Subject::Figure));
+    for words in ["Replication mode: async", "Replication mode: sync", "Harm so far: lost acknowledged write"]
+    {
+        assert_eq!(picture.matches(words).count(), 1, "{words}");
+    }
+}

@@ -149,6 +149,8 @@ pub(crate) fn scenario(
         params,
         node_numbers,
         given: &[],
+        regions: &[],
+        other_side: None,
         seed: own.field("seed").number(0, u32::MAX.into(), Some(1))?,
         text,
     })

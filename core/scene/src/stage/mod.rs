@@ -3,6 +3,7 @@
 mod arrangement;
 pub mod compact;
 pub mod front;
+pub mod pair;
 pub(crate) mod zoom;
 
 pub(crate) use arrangement::OVERHANG;

@@ -50,7 +50,7 @@ pub use layout::fences::Fences;
 pub use layout::geometry::Geometry;
 pub use layout::roster::{Roster, Spot};
 pub use motion::Pose;
-pub use node::{TimerBar, draw_halos};
+pub use node::TimerBar;
 pub use routes::{Attention, Route, unfolded};
 pub use still::{Still, still, without_legend};
 pub use view::{Interaction, View};

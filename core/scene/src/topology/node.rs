@@ -92,15 +92,6 @@ pub(super) fn draw_actor(view: &View<'_>) -> Shape {
     decoration("actor", spot.map(|spot| Shape::rect(spot.card().grown(8.0), 18.0).tint(Color::Accent, 0.3)))
 }
 
-/// Draws a halo for each of some nodes, to lie under them.
-pub fn draw_halos(geometry: &Geometry, nodes: &[NodeId]) -> Shape {
-    let halos = nodes.iter().filter_map(|node| geometry.spot(*node)).map(|spot| {
-        let halo = Shape::rect(spot.outer().grown(7.0), 14.0);
-        halo.fill(Color::Changed).stroke(Color::Accent, 1.5).dashes(&[4.0, 3.0]).class("halo")
-    });
-    decoration("stage-halos", halos)
-}
-
 fn card<'a>(meta: &Meta, annotations: &'a Annotations, node: &'a NodeFrame, spot: &Spot) -> Card<'a> {
     let content = node.card();
     let other = content.counters.first().map(|counter| counter.subject.differences(&annotations.subject));

@@ -6,11 +6,13 @@ use crate::support::faults;
 use expect_test::expect_file;
 use playground_core::registry::{Entry, catalogue};
 use playground_core::session::Session;
+use playground_course::pair::{Follower, titles};
 use playground_engine::view::Lens;
 use playground_scene::figures::Canvas;
 use playground_scene::stage::compact::{self, BESIDE_WIDTH_MIN, GAP, TITLE_HEIGHT, TOPOLOGY_SHARE};
+use playground_scene::stage::pair::{self, Side};
 use playground_scene::topology::{self, Placement, Still};
-use playground_scene::{Anchor, Color, Font, flow};
+use playground_scene::{Anchor, Color, Font, Picture, flow};
 use std::collections::BTreeSet;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/element/posters");
@@ -65,19 +67,33 @@ fn frame_faults(
     found
 }
 
-/// Returns an SVG file with a title, the picture of the session's current step, and a text.
-fn poster(session: &mut Session, title: &str, text: &str) -> String {
-    let (frame_width, height, _) = FRAMES[1];
-    let width = frame_width - 2.0 * MARGIN;
+/// The width and height of a poster's picture.
+const POSTER_SIZE: (f64, f64) = (FRAMES[1].0 - 2.0 * MARGIN, FRAMES[1].1);
+
+/// Draws the session's current step: the topology beside a figure, or the two sides of a pair.
+fn picture(session: &mut Session) -> Picture {
+    let (width, height) = POSTER_SIZE;
+    if let Some((mut follower, mut second)) = Follower::open(all_systems::catalogue(), session).unwrap() {
+        let (time, [title, other_title]) = (session.now(), titles([session, &second]));
+        follower.follow(session, &mut second, time);
+        let sides = [Side::at(session, time, title), Side::at(&mut second, time, other_title)];
+        return pair::still(&sides, width - 2.0 * MARGIN, height - TITLE_HEIGHT, false).padded(MARGIN, 0.0);
+    }
     let frame = &mut session.frame(&Lens::default());
     let figures = session.illustrate(frame);
     let marked = topology::concerned_nodes(&session.findings(), frame);
+    compact::still(&figures, &marked, &Canvas { width, height, meta: session.meta(), frame })
+}
+
+/// Returns an SVG file with a title, the picture of the session's current step, and a text.
+fn poster(session: &mut Session, title: &str, text: &str) -> String {
+    let (frame_width, width) = (FRAMES[1].0, POSTER_SIZE.0);
     let paragraph = |text, font, color| {
         flow::paragraph(text, font, color, width - 2.0 * MARGIN, Anchor::Start).padded(MARGIN, MARGIN)
     };
     let parts = [
         paragraph(title, Font::new(15.0).bold(), Color::Ink),
-        compact::still(&figures, &marked, &Canvas { width, height, meta: session.meta(), frame }),
+        picture(session),
         paragraph(text, Font::new(14.0), Color::Ink),
     ];
     let Markup { elements, height, .. } =
@@ -97,7 +113,7 @@ fn each_scenario_has_a_current_poster_and_is_whole_in_a_frame_of_any_width() {
     };
     for entry in systems() {
         let (slug, system) = (entry.meta.slug, entry.meta.title);
-        for (index, scenario) in entry.scenarios.iter().enumerate() {
+        for (index, scenario) in entry.named_runs().enumerate() {
             let session = &mut entry.scenario(scenario.id).unwrap().without_empty_start().session;
             let has_begun = session.present() > 0 || !session.messages_in_flight().is_empty();
             assert!(has_begun, "{slug}/{} opens before anything has happened", scenario.id);

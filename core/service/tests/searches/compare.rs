@@ -1,17 +1,14 @@
-//! Comparing two runs, and comparing protocols.
+//! Comparing two runs.
 
-use crate::catalogue;
 use crate::{finish, scenario, start};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
-use playground_core::registry;
 use playground_service::Task;
-use playground_service::compare::difference::{self, FirstDifference};
-use playground_service::compare::protocols::{self, CompareProtocols};
+use playground_service::compare::{FirstDifference, Request};
 
 fn difference(first: &Recipe, second: &Recipe) -> FirstDifference {
-    start(difference::Request { runs: [first.clone(), second.clone()] })
+    start(Request { runs: [first.clone(), second.clone()] })
 }
 
 #[test]
@@ -33,20 +30,4 @@ fn a_crash_is_the_first_difference_unless_it_is_impossible() {
     assert_eq!((&*first.kind, first.events[1].as_ref().unwrap().step), ("content", 11));
     let report = finish(&mut difference(&plain, &with_crash_of(99)));
     assert!(report.difference().unwrap_err().starts_with("the second run can't be played"), "{report:?}");
-}
-
-#[test]
-fn only_the_linked_protocols_are_compared() {
-    let request = protocols::Request { script: 0, faulty: 1, seed: 1 };
-    let only_raft = std::slice::from_ref(registry::find("raft").unwrap());
-    let mut task =
-        CompareProtocols::start(playground_service::Catalogue::without_programs(only_raft), request.clone())
-            .unwrap();
-    let early = task.report();
-    assert_eq!((early.verdict, early.next.as_deref()), (protocols::Verdict::Unfinished, Some("Raft")));
-    let report = finish(&mut task);
-    assert_eq!((report.verdict, report.next), (protocols::Verdict::Complete, None));
-    let rows: Vec<_> = report.rows.iter().map(|row| (&*row.title, row.servers, row.answered)).collect();
-    assert_eq!(rows, [("Raft", 3, 20)]);
-    assert!(CompareProtocols::start(catalogue(), protocols::Request { script: 99, ..request }).is_err());
 }

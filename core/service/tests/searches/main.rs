@@ -4,6 +4,7 @@ mod compare;
 mod find;
 mod likelihood;
 mod metrics;
+mod pair;
 mod protection;
 mod shorten;
 mod sweep;

@@ -74,6 +74,14 @@ fn a_region_that_is_cut_off_has_no_service_from_its_next_request_on() {
 }
 
 #[test]
+fn a_load_that_begins_after_the_first_election_has_full_service_and_its_idle_time_does_not_count() {
+    let table = |lines| Table::of_run(String::new(), &played("raft with client-start-ms 2000", lines));
+    assert_eq!(ms(&table("run 4 s"), "time-without-service"), [0.0; 4]);
+    let rows = table("run 2990 ms\nisolate North\nrun 3010 ms").rows;
+    assert_eq!(rows.iter().find(|row| row.id == "availability").unwrap().by_group[0], Some(1.0 / 4.0));
+}
+
+#[test]
 fn a_sweep_of_one_seed_gives_the_table_of_that_run() {
     let session = played("raft", CUT_OFF);
     let report =

@@ -1,7 +1,6 @@
 //! Tests of the forms in the measures tool.
 
 use crate::mount::mount;
-use playground_core::compare::SCRIPTS;
 use playground_web::components::tools::MeasuresTool;
 use playground_web::state::RunAction;
 use playground_web::ui::storage::Storage;
@@ -20,12 +19,10 @@ async fn the_sweep_form_is_saved_as_a_draft_of_its_protocol() {
 }
 
 #[wasm_bindgen_test]
-async fn another_protocol_resets_the_sweep_but_not_the_comparison() {
+async fn another_protocol_resets_the_sweep() {
     let page = mount("#raft/first-election", html! { <MeasuresTool /> }).await;
     page.enter("select[aria-label='Parameter to vary']", "1").await;
-    page.enter("select[aria-label='Workload']", "1").await;
     assert_eq!(page.count("#sweep-value"), 1);
     page.send(RunAction::OpenFragment("#paxos".into())).await;
     assert_eq!(page.count("#sweep-value"), 0);
-    assert_eq!(page.text("select[aria-label='Workload'] + p"), SCRIPTS[1].caption);
 }

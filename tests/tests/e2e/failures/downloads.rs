@@ -22,7 +22,7 @@ const NEEDED: &[Download] = &[
     ("page/measure-jobs.wasm", "#raft@174", MEASURES),
     ("page/measures.wasm", "#raft@174", MEASURES.failing_in(".side")),
     ("page/multi-paxos.wasm", "?lesson=course/raft-and-paxos.md#raft", OPEN_LESSON),
-    ("page/paxos.wasm", "#raft", COMPARE_WITH_PAXOS),
+    ("page/quorum.wasm", "#raft", COMPARE_WITH_QUORUMS),
     ("page/pbft.wasm", "#pbft", OPEN_PBFT_LINK),
     ("page/programs.wasm", "#raft", SWITCH_TO_PROGRAM),
     ("page/raft-checker.wasm", "#raft", QUESTIONS),

@@ -3,7 +3,7 @@
 use crate::lesson_editor::choose_file;
 use crate::marking::{ANSWERS, LESSON, grade};
 use crate::steps::{
-    click_text, enter, fill, for_lecturers, from_header, from_menu, go_to_import, history_tab, ready, says,
+    ask, click_text, fill, for_lecturers, from_header, from_menu, go_to_import, history_tab, ready, says,
     upload,
 };
 use anyhow::Result;
@@ -65,7 +65,7 @@ pub(crate) const QUESTIONS: Task = Task {
 
 pub(crate) const FIND: Task = Task {
     start: |page| {
-        page.click("#search-tab-find")?;
+        ask(page, "condition")?;
         fill(page, "#condition", "n2 is leader")?;
         page.click(".condition-line .button")
     },
@@ -75,7 +75,7 @@ pub(crate) const FIND: Task = Task {
 
 /// Opens the model checker's tab, which runs the `IsSymmetric` job. If that job fails, *Try again* starts the model checker.
 pub(super) const SYMMETRY: Task = Task {
-    start: |page| page.click("#search-tab-check"),
+    start: |page| ask(page, "properties"),
     panel: ".explore",
     result: (".outcome.broken", "election safety"),
 };
@@ -186,12 +186,6 @@ pub(super) const SWEEP: Task = Task {
     result: (".sweep:has(.primary) .swept", "Copy values as CSV"),
 };
 
-pub(super) const COMPARISON: Task = Task {
-    start: |page| click_text(page, ".compare .button", "Compare"),
-    panel: ".compare",
-    result: (".compare [role=status]", "to open its run"),
-};
-
 pub(super) const RUN_TEXT: Task = Task {
     start: |page| {
         from_header(page, "Share")?;
@@ -291,14 +285,14 @@ pub(super) const OPEN_PBFT_LINK: Task = Task { result: (".top h1", "PBFT"), ..OP
 pub(super) const PRESENT: Task =
     Task { start: |page| page.click(".present-button"), panel: ".notice", result: (".present-place", "1") };
 
-pub(super) const COMPARE_WITH_PAXOS: Task = Task {
+pub(super) const COMPARE_WITH_QUORUMS: Task = Task {
     start: |page| {
-        (QUESTIONS.start)(page)?;
-        page.click("#search-tab-compare")?;
-        enter(page, "#compare-link", "#paxos")
+        ready(page)?;
+        from_header(page, "Compare with…")?;
+        click_text(page, ".compare-choices button", "Quorum replication")
     },
-    panel: ".compare-tab",
-    result: ("dialog", "The run of the link"),
+    panel: ".notice",
+    result: (".pair-sides", "Quorum replication"),
 };
 
 pub(super) const SWITCH_TO_PROGRAM: Task = Task {
@@ -387,7 +381,7 @@ pub(super) const TEST_RIGHT_MODULE: Task = Task {
 
 pub(super) const FIND_IN_RANDOM_RUNS: Task = Task {
     start: |page| {
-        page.click("#search-tab-find")?;
+        ask(page, "condition")?;
         fill(page, "#condition", "election-safety has failed")?;
         page.click(".find-options summary")?;
         fill(page, "#find-states", "0")?;

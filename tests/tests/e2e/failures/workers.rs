@@ -4,7 +4,7 @@ use super::tasks::*;
 use super::{VISIT, open, retry_in, wait_for_retry};
 use crate::element::IDLE_PAGE;
 use crate::modules::reopened_dialog_says;
-use crate::steps::{fill, ready, says};
+use crate::steps::{ask, fill, ready, says};
 use anyhow::{Context, Result};
 use playground_tests::Page;
 use std::collections::BTreeSet;
@@ -39,7 +39,6 @@ const TOOLS: &[Session] = &[
         &[
             ("Measure", MEASURES),
             ("SweepVariants", SWEEP),
-            ("CompareProtocols", COMPARISON),
             ("WriteRun", RUN_TEXT),
             ("Export", PREVIEW),
             ("FindGoal", QUESTION_LINK),
@@ -133,7 +132,7 @@ fn a_search_is_tried_again_and_completions_return_with_the_next_key() {
     with_faults("ended-searches", |page| {
         end_each_job(page, SEARCHES)?;
         doom(page, "CompleteCondition")?;
-        page.click("#search-tab-find")?;
+        ask(page, "condition")?;
         page.click("#condition")?;
         page.type_text("n1 is ")?;
         page.wait_until(

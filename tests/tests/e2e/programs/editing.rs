@@ -6,7 +6,7 @@ use super::{
 };
 use crate::lesson_editor::{choose_file, utf16_with_crlf};
 use crate::loading::search;
-use crate::steps::{at_step, axe, click_text, from_header, from_menu, ready, says, until_gone};
+use crate::steps::{ask, at_step, axe, click_text, from_header, from_menu, ready, says, until_gone};
 use crate::whole::flaws;
 use anyhow::Result;
 use playground_tests::{Page, Visit};
@@ -110,7 +110,7 @@ fn open_and_save_the_election(page: &Page) -> Result<()> {
 
 fn model_check_the_election_and_leave_the_editor(page: &mut Page) -> Result<()> {
     from_header(page, "Search runs")?;
-    page.click("#search-tab-check")?;
+    ask(page, "properties")?;
     search(page, 1)?;
     from_header(page, "Edit the source")?;
     in_editor(page, ".cm-content", "Raft election")?;

@@ -5,7 +5,7 @@ use super::questions::{BACKWARD_READS, QUESTIONS, Question, RAFT, history};
 use crate::loading::switch_to;
 use crate::marking;
 use crate::steps::{
-    at_step, click_text, from_header, go_to_import, ready, text_of_all, texts, until_gone, upload,
+    ask, at_step, click_text, from_header, go_to_import, ready, text_of_all, texts, until_gone, upload,
 };
 use anyhow::{Context, Result, bail};
 use playground_tests::{Page, Visit};
@@ -26,10 +26,9 @@ fn the_tools_of_the_page_give_the_verdicts() {
                 }
                 Question::Shorten(run) => in_run(page, run, shorten),
                 Question::Likelihood(run) => in_run(page, run, likelihood),
-                Question::Compare(run, second) => in_run(page, run, |page| compare(page, second)),
                 Question::Sweep(run) => in_run(page, run, sweep),
                 Question::Grade => grade(page),
-                Question::Open(_) | Question::OpenInvalid(_) => continue,
+                Question::Compare(..) | Question::Open(_) | Question::OpenInvalid(_) => continue,
             };
             answer.with_context(|| format!("{question:?}"))?.require(question, verdict, words);
         }
@@ -77,7 +76,7 @@ fn in_run(page: &Page, address: &str, ask: impl FnOnce(&Page) -> Result<Answer>)
 
 fn explore(page: &Page, timers: u8) -> Result<Answer> {
     page.key("x")?;
-    page.click("#search-tab-check")?;
+    ask(page, "properties")?;
     for (bound, value) in [("timeouts", timers), ("commands", 0), ("crashes", 0), ("random-runs", 0)] {
         fill(page, &format!("#bound-{bound}"), &value.to_string())?;
     }
@@ -114,7 +113,7 @@ fn check_history(page: &Page, history: &str) -> Result<Answer> {
 
 fn find(page: &Page, condition: &str, states: u32) -> Result<Answer> {
     page.key("x")?;
-    page.click("#search-tab-find")?;
+    ask(page, "condition")?;
     for (bound, value) in [("faults", 0), ("operations", 0), ("timers", 1), ("runs", 1), ("states", states)] {
         fill(page, &format!("#find-{bound}"), &value.to_string())?;
     }
@@ -141,25 +140,6 @@ fn likelihood(page: &Page) -> Result<Answer> {
     let text = page.text(".likelihood-answer")?.replace('\u{a0}', " ");
     let step = text.split_once("at step ").and_then(|(_, rest)| rest.split(':').next());
     Ok(Answer { verdict: step.with_context(|| format!("no step in: {text}"))?.into(), text })
-}
-
-fn compare(page: &Page, second: &str) -> Result<Answer> {
-    page.key("x")?;
-    page.click("#search-tab-compare")?;
-    fill(page, "#compare-link", second)?;
-    page.eval("document.querySelector('.compare-tab [type=submit]').click()")?;
-    let text = page.text(".side-by-side-difference")?;
-    page.click("dialog [aria-label=Close]")?;
-    if text.contains("No difference") {
-        return Ok(Answer { verdict: "same".into(), text });
-    }
-    let kinds =
-        [("is not the same", "content"), ("at different times", "time"), ("has different effects", "effect")];
-    let kind = kinds.into_iter().find(|(words, _)| text.contains(*words)).map(|(_, kind)| kind);
-    let step = text.split_once("Step ").and_then(|(_, rest)| rest.split(',').next());
-    let (kind, step) = kind.zip(step).with_context(|| format!("no difference in: {text}"))?;
-    let verdict = format!("{kind} at step {step}");
-    Ok(Answer { verdict, text })
 }
 
 /// Sweeps with the form's defaults, which are the seeds 1 to 100.

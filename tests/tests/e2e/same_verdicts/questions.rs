@@ -86,6 +86,7 @@ pub(super) enum Question {
     /// Measures when that became likely. The verdict is the step of the steepest rise.
     Likelihood(&'static str),
     /// Compares two runs. The verdict is `same`, or the kind of the first difference and its step in the first run.
+    /// Not on the page.
     Compare(&'static str, &'static str),
     /// Measures the messages per election under the seeds 1 to 100. The verdict is their statistics. Not in the npm package.
     Sweep(&'static str),

@@ -62,7 +62,7 @@ fn has_its_settings(page: &Page) -> Result<()> {
 fn has_the_drafts_of_its_panels(page: &Page) -> Result<()> {
     press(page, "Menu")?;
     press(page, "Search runs")?;
-    press(page, "Check properties")?;
+    press(page, "Can any property be violated?")?;
     until_values(page, &[("Commands", "2"), ("Timeouts", "3"), ("Crashes", "4"), ("Losses", "5")])?;
     until_values(page, &[("Duplicates", "6"), ("Depth", "7"), ("States", "1234"), ("Random runs", "8")])?;
     until_values(page, &[("Messages arrive", "once, in order on each link"), ("Symmetry", "true")])?;

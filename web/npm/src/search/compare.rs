@@ -5,7 +5,7 @@ use crate::error::{Error, Result};
 use crate::protocols::catalogue;
 use crate::run::Run;
 use playground_service::Task;
-use playground_service::compare::difference::{Event, FirstDifference, Request};
+use playground_service::compare::{Event, FirstDifference, Request};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;

@@ -41,7 +41,7 @@ pub(super) fn MoreControls(&MoreControlsProps { is_full }: &MoreControlsProps) -
                 <Button class="next" icon={Icon::Next} label="Next event" description="skip to the next key event (Shift →)"
                     onclick={dispatcher.callback(RunAction::NextEvent)} />
             }
-            if let Some(live) = run.live.as_ref().filter(|_| run.entry.meta.tour.is_some_and(Tour::has_fine_notation)) {
+            if let Some(live) = run.live.as_ref().filter(|_| run.pair.is_none() && run.entry.meta.tour.is_some_and(Tour::has_fine_notation)) {
                 <button type="button" class="button notation" aria-pressed={live.shows_notation.to_string()}
                     onclick={dispatcher.callback(RunAction::ShowNotation(!live.shows_notation))}>
                     { "All notation" }
@@ -57,7 +57,7 @@ pub(super) fn MoreControls(&MoreControlsProps { is_full }: &MoreControlsProps) -
                 <Button class="seed" icon={Icon::NewSeed} label={format!("Seed {}", run.recipe.seed)}
                     description="start a new run with a random seed" onclick={dispatcher.callback(RunAction::RestartWithRandomSeed)} />
             }
-            if is_compact(&run, &layout) {
+            if is_compact(&run, &layout) && run.pair.is_none() {
                 <PictureChoice />
             }
             if !query.embed {
@@ -96,7 +96,7 @@ fn ViewSettings() -> Html {
             if is_plain_simulator(&run, &layout) {
                 <PictureChoice />
             }
-            if run.frame.nodes.len() <= LARGE_CLUSTER_NODES {
+            if run.frame.nodes.len() <= LARGE_CLUSTER_NODES && run.pair.is_none() {
                 <button type="button" class="button spacetime-fold" aria-expanded={layout.is_spacetime_open.to_string()}
                     onclick={dispatcher.callback(LayoutAction::ToggleSpacetime)}>
                     { "Space-time below" }

@@ -16,7 +16,12 @@ pub fn PictureChoice() -> Html {
         (MainPicture::Debugger, "debugger", "Debugger", has_debugger(&run, &layout)),
         (MainPicture::Figure, "figure", "Protocol view", has_figures),
         (MainPicture::Topology, "topology", "Topology", true),
-        (MainPicture::SpaceTime, "space-time", "Space-time", !large_cluster::is_needed(&run.frame)),
+        (
+            MainPicture::SpaceTime,
+            "space-time",
+            "Space-time",
+            !large_cluster::is_needed(&run.frame) && run.pair.is_none(),
+        ),
     ];
     html! {
         <div class="picture-choice" role="group" aria-label="Main picture">

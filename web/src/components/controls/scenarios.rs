@@ -7,7 +7,7 @@ use crate::ui::menu_item;
 use playground_engine::scenario::{GROUPS, Scenario};
 use yew::prelude::*;
 
-/// The way to the catalogue, the protocol's live cluster and tour, and its scenarios by group.
+/// The way to the catalogue, the protocol's live cluster and tour, its scenarios by group, and its prepared pairs.
 #[component]
 pub fn ScenarioList() -> Html {
     let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
@@ -32,6 +32,15 @@ pub fn ScenarioList() -> Html {
                     <button type="button" class="item" aria-pressed={is_open(scenario, &run).to_string()}
                         onclick={dispatcher.callback(RunAction::OpenScenario(scenario.id.into()))}>
                         { scenario.title }
+                    </button>
+                }
+            }
+            if !entry.meta.pairs.is_empty() {
+                <h2>{ "Side by side" }</h2>
+                for pair in entry.meta.pairs {
+                    <button type="button" class="item" aria-pressed={is_open(pair, &run).to_string()}
+                        onclick={dispatcher.callback(RunAction::OpenFragment(format!("{}/{}", entry.meta.slug, pair.id)))}>
+                        { pair.title }
                     </button>
                 }
             }

@@ -44,8 +44,8 @@ pub fn Transport(TransportProps { children }: &TransportProps) -> Html {
         step: run.frame.step,
         head: run.frame.head,
         time: html! {
-            // A live cluster has frames between its steps, so the clock agrees with the figures.
-            if run.is_live() {
+            // A live cluster or a pair has frames between its steps, so the clock agrees with the figures.
+            if run.is_live() || run.pair.is_some() {
                 <span class="when" id="when" translate="no">{ run.frame.now.short().to_string() }</span>
             } else {
                 <Clock painter={run.painter.clone()} />

@@ -75,7 +75,9 @@ fn story(run: &RunState) -> Option<(&'static str, &'static str)> {
         ));
     }
     let scenario = run.scenario.filter(|scenario| !run.has_left_scenario && !scenario.caption.is_empty())?;
-    Some((STORY_HEADING, scenario.caption))
+    // A pair keeps the whole width at its end, so no side panel tells its outcome.
+    let has_outcome = run.pair.is_some() && run.is_at_end && !scenario.ends.is_empty();
+    Some(if has_outcome { ("Outcome", scenario.ends) } else { (STORY_HEADING, scenario.caption) })
 }
 
 /// Renders the scenario's conclusion, or else why the run has ended. The line of findings and the figure tell what happened.

@@ -4,6 +4,7 @@ use crate::components::catalogue::Catalogue;
 use crate::components::course::{LessonEditor, Marking, SetHomework};
 use crate::components::help::Help;
 use crate::components::lazy::Lazy;
+use crate::components::pair::CompareChoices;
 use crate::components::search::SiteSearch;
 use crate::components::tools::SharePanel;
 use crate::state::{DialogKind, LayoutAction, RunAction, use_dispatcher, use_layout, use_run};
@@ -45,6 +46,7 @@ pub(super) fn Dialogs() -> Html {
         ) => return Html::default(),
         Some(DialogKind::Help) => ("Help", html! { <Help /> }),
         Some(DialogKind::Share) => ("Share", html! { <Lazy<SharePanel> /> }),
+        Some(DialogKind::Compare) => ("Compare with…", html! { <Lazy<CompareChoices> /> }),
         Some(DialogKind::Catalogue) => ("All systems", html! { <Lazy<Catalogue> /> }),
         Some(DialogKind::Search) => ("Search the site", html! { <SiteSearch /> }),
         Some(DialogKind::LessonEditor) => ("Write a lesson", html! { <Lazy<LessonEditor> /> }),

@@ -13,6 +13,7 @@ use crate::components::inspector::{OverviewFacts, OverviewPanels};
 use crate::components::large_cluster::{self, LargeCluster};
 use crate::components::lazy::Lazy;
 use crate::components::narration::{Announcer, Finding, PhaseRibbon, StepSummary, variant_label};
+use crate::components::pair::PairStage;
 use crate::components::question::Question;
 use crate::components::spacetime::{FullDiagram, Timeline};
 use crate::components::stage::Stage;
@@ -84,6 +85,24 @@ pub(super) fn Figure() -> Html {
                 <StepSummary />
                 <Timeline />
             }
+        </main>
+    }
+}
+
+/// The main column of a pair. Each side has its own sentence and findings.
+#[component]
+pub(super) fn PairFigure() -> Html {
+    let (run, query) = (use_run(), use_query());
+    html! {
+        <main class="figure">
+            <LessonReturn />
+            if query.question.is_some() && run.shown_lesson().is_none() {
+                <Question />
+            }
+            <div class="picture">
+                <Lazy<PairStage> />
+                <div class="picture-foot"><div class="node-bar"><Toolbar /></div></div>
+            </div>
         </main>
     }
 }

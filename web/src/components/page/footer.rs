@@ -51,9 +51,11 @@ pub(super) fn Footer() -> Html {
     }
 }
 
-/// Returns whether the footer has the main actions of a live cluster, which even a phone and a frame show.
+/// Returns whether the footer has the main actions of a live cluster or a pair, which even a phone and a frame show.
 pub(super) fn shows_live_actions(run: &RunState, query: &Query) -> bool {
-    run.is_live() && run.shown_lesson().is_none() && query.controls != Some(Controls::None)
+    (run.is_live() || run.pair.is_some())
+        && run.shown_lesson().is_none()
+        && query.controls != Some(Controls::None)
 }
 
 /// The progress of a background seek, with a button that stops it.

@@ -15,7 +15,7 @@ use yew::prelude::*;
 type Item = (&'static str, &'static str, LayoutAction);
 
 const TOOLS: [Item; 3] = [
-    ("Search runs", "Ask what can happen; check, shorten or compare", LayoutAction::ToggleTool(Tool::Search)),
+    ("Search runs", "Ask what can happen, or why it went wrong", LayoutAction::ToggleTool(Tool::Search)),
     (
         "History",
         "What the clients saw, and whether it is linearizable",
@@ -53,6 +53,7 @@ pub(super) fn Header() -> Html {
                 { guide_item("Guarantees", LayoutAction::ShowPanel(SidePanel::Verdicts).into()) }
                 { for TOOLS.map(item) }
             } else {
+                { item(("Compare with…", "Two clusters side by side, under the same fault", LayoutAction::OpenDialog(DialogKind::Compare))) }
                 { for TOOLS.map(item) }
                 if run.program().is_some() {
                     { item(("Edit the source", "Change this system’s JavaScript", LayoutAction::ToggleTool(Tool::Program))) }

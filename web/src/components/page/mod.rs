@@ -30,7 +30,7 @@ use crate::navigation::{self, Index};
 use crate::state::{DialogKind, is_compact, use_dispatcher, use_layout, use_query, use_run};
 use compact::{CompactFigure, TitleRow};
 use dialogs::{Dialogs, PauseWhileHidden};
-use figure::Figure;
+use figure::{Figure, PairFigure};
 use footer::Footer;
 use front::FrontPage;
 use header::Header;
@@ -101,6 +101,7 @@ fn RunPage() -> Html {
             data-column={flag(layout.is_column())}
             data-side-folded={flag(is_side_folded)}
             data-live={flag(footer::shows_live_actions(&run, &query))}
+            data-pair={flag(run.pair.is_some())}
             data-tour={flag(run.tour.is_some())}
             data-lesson={lesson.map(|state| if state.active_task().is_some() { "task" } else { "text" })}
             data-compact={flag(is_compact)}
@@ -117,7 +118,9 @@ fn RunPage() -> Html {
             } else {
                 <Footer />
             }
-            if is_compact {
+            if run.pair.is_some() {
+                <PairFigure />
+            } else if is_compact {
                 <CompactFigure />
             } else {
                 <Figure />
@@ -128,7 +131,8 @@ fn RunPage() -> Html {
             if !is_guided && !is_side_folded {
                 <Side />
             }
-            if query.embed {
+            // A pair prints its own layout.
+            if query.embed && run.pair.is_none() {
                 <Printed />
             }
             <Dialogs />

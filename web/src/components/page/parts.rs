@@ -12,6 +12,7 @@ use crate::components::exercise::ExerciseFigure;
 use crate::components::exercise_page::ExercisePage;
 use crate::components::inspector::{ClosableVerdicts, EventList, PropertyList, SelectionDetails};
 use crate::components::lazy::{InPart, register};
+use crate::components::pair::{CompareChoices, PairStage};
 use crate::components::recording::RecordingViewer;
 use crate::components::spacetime::FullDiagram;
 use crate::components::tools::likelihood::ScrubberCurve;
@@ -48,6 +49,7 @@ parts! {
     inspector: SelectionDetails, PropertyList, ClosableVerdicts, EventList, Chooser;
     lessons: LessonCard => register_lessons;
     measures: MeasuresTool;
+    pairs: PairStage, CompareChoices;
     recording: RecordingViewer;
     search: SearchTool, ScrubberCurve;
     share: SharePanel;

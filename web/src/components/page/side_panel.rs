@@ -41,7 +41,7 @@ pub(super) struct SideProps {
 /// Returns whether the side panel has nothing to show beside the picture, and so leaves its room to the figure.
 pub(super) fn is_folded(run: &RunState, layout: &Layout) -> bool {
     let is_opened = layout.panel != SidePanel::Closed || layout.shows_selection();
-    is_plain_simulator(run, layout) && !is_opened && !has_ended(run)
+    is_plain_simulator(run, layout) && !is_opened && (run.pair.is_some() || !has_ended(run))
 }
 
 /// The side panel. A frame has one only for the panels that its query names, and for what the reader opens.
@@ -51,7 +51,7 @@ pub(super) fn Side(&SideProps { is_lab }: &SideProps) -> Html {
     let is_step = matches!(layout.selection, Selection::Step);
     let shows_selection =
         layout.shows_selection() && (is_step || query.shows(PanelName::State, !query.embed));
-    let node = use_reveal(&layout);
+    let (node, is_pair) = (use_reveal(&layout), use_run().pair.is_some());
     // A lab has no tabs: whatever is closed gives way to the editor.
     let panel = match layout.panel {
         SidePanel::Closed | SidePanel::Run | SidePanel::Events | SidePanel::Setup if is_lab => {
@@ -81,7 +81,10 @@ pub(super) fn Side(&SideProps { is_lab }: &SideProps) -> Html {
     let tabs = tabs.map(|(own, label, _)| {
         side::tab(label, own == panel && !shows_selection, dispatcher.callback(LayoutAction::ShowPanel(own)))
     });
-    side::panel(node, tool, tabs.collect(), Html::from_iter(content))
+    let note = is_pair.then(
+        || html! { <p class="fine pair-note">{ "This panel is about the first side of the pair." }</p> },
+    );
+    side::panel(node, tool, tabs.collect(), note.into_iter().chain(content).collect())
 }
 
 /// Scrolls the panel to its top when the tab or the selection changes.

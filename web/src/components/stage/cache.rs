@@ -5,6 +5,7 @@ use crate::state::{Placement, Scene};
 use crate::ui::dom;
 use playground_engine::id::{MessageId, NodeId};
 use playground_engine::view::Frame;
+use playground_scene::stage::compact;
 use playground_scene::topology::{Attention, Drawing, FONT, Fences, Geometry, Roster, unfolded};
 use std::rc::Rc;
 use web_sys::Element;
@@ -125,8 +126,13 @@ fn receiver(frame: &Frame, message: MessageId) -> Option<NodeId> {
     frame.flights.iter().find(|flight| flight.id == message).map(|flight| flight.to)
 }
 
+/// Returns the theme's magnification, or less if the topology would not be whole in a stage of `size`.
+pub(super) fn fitting_zoom(root: &Element, (width, height): (f64, f64)) -> f64 {
+    text_scale(root).min(compact::topology_zoom_max(width, height))
+}
+
 /// Returns the factor by which the theme enlarges an element's text.
-pub(super) fn text_scale(element: &Element) -> f64 {
+fn text_scale(element: &Element) -> f64 {
     let style = dom::window().get_computed_style(element).ok().flatten();
     let size = style.and_then(|style| style.get_property_value("font-size").ok());
     let size = size.and_then(|size| size.strip_suffix("px")?.parse::<f64>().ok());

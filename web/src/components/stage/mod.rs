@@ -23,12 +23,11 @@ use crate::playback::PaintGuard;
 use crate::state::{Placement, Scene, use_layout, use_run};
 use crate::ui::hooks::{use_element_size_with, use_is_settled, use_latest};
 use animation::Animation;
-use cache::{DrawingCache, GeometryCache, text_scale};
+use cache::{DrawingCache, GeometryCache, fitting_zoom};
 use figure::{draw_figure, view};
 use input::{Input, Shown};
 use legend::Legend;
 use playground_engine::id::NodeId;
-use playground_scene::stage::compact;
 use playground_scene::topology::{Drawing, View, concerned_nodes, draw_guide};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -65,7 +64,7 @@ pub fn Stage(StageProps { scene, placement, slide_zoom, is_compact }: &StageProp
     let marked = use_concerned_nodes(scene);
 
     let drawing = size.zip(root.cast::<Element>()).map(|(size, root)| {
-        let fitted = is_compact.then(|| text_scale(&root).min(compact::topology_zoom_max(size.0, size.1)));
+        let fitted = is_compact.then(|| fitting_zoom(&root, size));
         let geometry =
             geometries.borrow_mut().geometry(&root, scene, *placement, size, slide_zoom.or(fitted));
         drawings.borrow_mut().drawing(scene, geometry, &mut input.borrow_mut())

@@ -1,13 +1,13 @@
 //! The stage as a picture that takes no input.
 
-use super::cache::{DrawingCache, GeometryCache};
+use super::cache::{DrawingCache, GeometryCache, fitting_zoom};
 use super::figure::{draw_figure, view};
 use super::input::Input;
 use super::use_animation;
 use crate::state::{Scene, use_settings};
 use crate::ui::hooks::use_element_size;
 use playground_engine::id::NodeId;
-use playground_scene::topology::{Geometry, Placement, describe, describe_node, draw_halos};
+use playground_scene::topology::{Geometry, Placement, View, describe, describe_node};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -16,11 +16,11 @@ use yew::prelude::*;
 pub struct StillStageProps {
     /// The frame to draw.
     pub scene: Scene,
-    /// The nodes that get a halo.
+    /// The nodes that a finding concerns.
     pub marked: Vec<NodeId>,
 }
 
-/// The nodes, links and messages of any run. It fills its parent, which must give it a size.
+/// The nodes, links and messages of any run. It shrinks to fit its parent, which must give it a size.
 #[component]
 pub fn StillStage(StillStageProps { scene, marked }: &StillStageProps) -> Html {
     let (root, placement) = (use_node_ref(), use_settings().placement);
@@ -29,7 +29,8 @@ pub fn StillStage(StillStageProps { scene, marked }: &StillStageProps) -> Html {
     let drawings = use_mut_ref(DrawingCache::default);
     let mut input = Input::default();
     let drawing = size.zip(root.cast::<Element>()).map(|(size, root)| {
-        let geometry = geometries.borrow_mut().geometry(&root, scene, placement, size, None);
+        let geometry =
+            geometries.borrow_mut().geometry(&root, scene, placement, size, Some(fitting_zoom(&root, size)));
         drawings.borrow_mut().drawing(scene, geometry, &mut input)
     });
     use_animation(&root, scene, drawing.clone());
@@ -41,7 +42,7 @@ pub fn StillStage(StillStageProps { scene, marked }: &StillStageProps) -> Html {
         <div class="stage" role="img" aria-label={label}>
             <div class="stage-figure" ref={root} inert=true>
                 if let Some(drawing) = &drawing {
-                    { draw_figure(&view(scene, drawing, &input), Some(draw_halos(&drawing.geometry, marked)), None) }
+                    { draw_figure(&View { marked, ..view(scene, drawing, &input) }, None, None) }
                 }
             </div>
         </div>

@@ -8,7 +8,6 @@ mod measures;
 pub mod program;
 mod search;
 mod share;
-pub mod side_by_side;
 
 pub use history::{HistoryImport, HistoryTool};
 pub use kept::ToolStates;

@@ -13,7 +13,7 @@ impl Player {
     pub fn apply_commands(&mut self, commands: Vec<Command>) {
         self.finish_movement();
         let branches = self.run.branch_count();
-        let (first_step, was_idle) = (self.target_step(), self.run.session.borrow().next_at().is_none());
+        let (first_step, was_idle) = (self.target_step(), self.run.frame.next_at.is_none());
         let wait = commands.first().and_then(|command| self.wait_before(command));
         for command in wait.into_iter().chain(commands) {
             let refusal = self.run.session.refusal(&command).or_else(|| {

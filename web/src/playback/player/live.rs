@@ -34,11 +34,14 @@ impl Player {
         let commands = live::commands(self.run.entry, action, &self.run.session.borrow());
         match commands {
             Ok(commands) => self.apply_commands(commands),
+            Err(reason) if self.run.pair.is_some() => {
+                self.hint(format!("Not possible on the first side: {reason}. Neither side has changed."));
+            }
             Err(reason) => self.hint(format!("Not possible: {reason}.")),
         }
     }
 
-    /// Returns the command that brings a live cluster to the displayed time, which runs on between steps.
+    /// Returns the command that brings a live cluster or a pair to the displayed time, which runs on between steps.
     ///
     /// Without this wait, `command` would take effect in the past, and its messages would arrive unseen.
     pub(super) fn wait_before(&self, command: &Command) -> Option<Command> {
@@ -46,7 +49,7 @@ impl Player {
         let by_us = (self.painter.now_us() as u64).saturating_sub(session.now().us());
         let wait = Command::Wait { by_us };
         let is_possible = |command| session.check(command).is_ok();
-        (self.run.is_live() && by_us > 0 && is_possible(command) && is_possible(&wait))
+        (self.run.plays_by_clock() && by_us > 0 && is_possible(command) && is_possible(&wait))
             .then_some(Command::Wait { by_us })
     }
 

@@ -10,6 +10,7 @@ use super::summary::why_no_step;
 use super::tour::Tour;
 use super::{Painter, Run, Seek, StepRange, Zoom};
 use playground_engine::id::NodeId;
+use playground_engine::time::Time;
 use playground_engine::view::{Frame, Idle};
 use std::rc::Rc;
 use yew::Callback;
@@ -111,7 +112,9 @@ impl Player {
 
     /// Returns the step at which the run will stand once a pending seek or an animated step has finished.
     pub fn target_step(&self) -> u64 {
-        let current = || self.run.session.borrow().present() + u64::from(self.driver.is_animating_step());
+        // The animated step of a pair may be one of the second side.
+        let is_stepping = self.driver.is_animating_step() && self.run.pair.is_none();
+        let current = || self.run.session.borrow().present() + u64::from(is_stepping);
         self.run.pending_seek.as_ref().map_or_else(current, Seek::target)
     }
 
@@ -158,6 +161,7 @@ impl Player {
         }
         self.finish_movement();
         self.playing = true;
+        self.run.set_time(None);
         self.driver.glide_to(&self.run, step);
     }
 
@@ -226,6 +230,11 @@ impl Player {
         self.jump(|run| run.seek(step));
     }
 
+    /// Pauses and goes to a simulated time.
+    pub fn seek_time(&mut self, time: Time) {
+        self.jump(|run| run.seek_time(time));
+    }
+
     /// Goes to the next event of interest.
     pub fn next_event(&mut self) {
         if !self.jump(Run::next_stop) {
@@ -285,7 +294,9 @@ impl Player {
             self.run.live.as_ref().map_or(self.speed, |live| Speed::Clock(live.speed * self.live_factor));
         let speed = match self.tour.as_ref().map_or(chosen, |tour| tour.speed(self.reduced_motion)) {
             // A story would stop at each of a thousand nodes that hear the same news.
-            Speed::Story(factor) if self.run.is_large_cluster() => Speed::Clock(factor * LARGE_CLUSTER_SPEED),
+            Speed::Story(factor) if self.run.is_large_cluster() && self.run.pair.is_none() => {
+                Speed::Clock(factor * LARGE_CLUSTER_SPEED)
+            }
             speed => speed,
         };
         match self.driver.on_frame(wall_ms, &mut self.run, &self.painter, speed, self.reduced_motion) {
@@ -347,7 +358,7 @@ impl Player {
         self.driver.stop();
         self.playing = false;
         self.run.set_paused(true);
-        self.run.set_live_time(None);
+        self.run.set_time(None);
         let had_later_commands = self.later_command_count() > 0;
         let result = go(&mut self.run);
         self.after_jump();

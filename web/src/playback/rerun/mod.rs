@@ -6,7 +6,7 @@
 use super::params::{describe_value, value_of};
 use super::{Run, fits_link};
 use playground_analysis::replay::{self, ByStep, ByTime, Ties};
-use playground_engine::entry::{Entry, OpenError};
+use playground_engine::entry::OpenError;
 use playground_engine::param::{ParamSpec, node_numbers};
 use playground_engine::recipe::Recipe;
 use playground_engine::time::Time;
@@ -83,13 +83,6 @@ pub fn rerun(run: &Run, settings: &Recipe) -> Result<Rerun, RerunError> {
     let mut new_run = Run::open(&recipe, Some(step))?;
     new_run.switched_from = Some(Box::new((original, recipe)));
     Ok(Rerun { run: new_run, message: describe(&changes, left_out), is_by_time: true })
-}
-
-/// Returns a recipe under the parameters and node numbers of `settings`, with each command at its time, and the number of commands
-/// that were left out. Returns `None` if the parameters are invalid, or either run is too long to replay at once.
-pub fn with_same_times(entry: &Entry, recipe: &Recipe, settings: &Recipe) -> Option<(Recipe, u64)> {
-    let replayed = replay::by_time(entry, recipe, settings, Ties::Kept, STEPS_MAX)?;
-    Some((replayed.session.recipe(), replayed.left_out)).filter(|(recipe, _)| fits_link(recipe))
 }
 
 /// Returns the recipe from before any switch was changed, unless the run has changed since.

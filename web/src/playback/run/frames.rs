@@ -43,15 +43,17 @@ impl Run {
     }
 
     /// Captures a frame during playback, and returns whether it did: only after new steps, and if the throttle allows it.
-    /// A live cluster also gets frames between its steps.
+    /// A live cluster or a pair also gets frames between its steps.
     ///
     /// The frame has no node panels. The inspector asks the session for those of the selected node.
     pub fn capture_frame_if_due(&mut self) -> bool {
         let wait_factor =
-            if self.is_live() && !self.is_large_cluster() { LIVE_WAIT_FACTOR } else { WAIT_FACTOR };
+            if self.plays_by_clock() && !self.is_large_cluster() { LIVE_WAIT_FACTOR } else { WAIT_FACTOR };
         let is_due = self.throttle.is_due(dom::wall_ms(), wait_factor);
-        let is_old = self.is_live() && self.throttle.is_older_than(dom::wall_ms(), LIVE_FRAME_MS);
-        if self.is_frame_current() && !is_old || !is_due {
+        let is_old = self.plays_by_clock() && self.throttle.is_older_than(dom::wall_ms(), LIVE_FRAME_MS);
+        let has_second_side_stepped =
+            self.pair.is_some() && self.frame.next_at.zip(self.time).is_some_and(|(next, time)| next <= time);
+        if self.is_frame_current() && !is_old && !has_second_side_stepped || !is_due {
             return false;
         }
         self.capture(false);
@@ -125,6 +127,7 @@ impl Run {
             self.previous_frame = (replaced.step + 1 == self.frame.step).then_some(replaced);
         }
         self.illustrate();
+        self.capture_second_side();
         // The diagram of a large cluster would be one dark stripe.
         self.spacetime = if self.is_large_cluster() {
             Rc::default()
@@ -137,7 +140,7 @@ impl Run {
     /// Updates the frame, the findings, the time window and the marks, and returns the old frame.
     fn replace_frame(&mut self, with_panels: bool) -> Rc<Frame> {
         let mut session = self.session.borrow_mut();
-        let time = self.live.as_ref().and_then(|live| live.time).unwrap_or(session.now());
+        let time = self.time.unwrap_or(session.now());
         let frame = Rc::new(session.frame_at(time, &self.lens(with_panels)));
         self.findings = Rc::new(session.findings());
         self.window.follow(frame.now);

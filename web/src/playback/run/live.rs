@@ -23,8 +23,6 @@ pub struct Live {
     pub is_front: bool,
     /// What the page says about the run's frame.
     pub narration: Rc<Narration>,
-    /// The time for which the next frame is built; `None` for the time of its step.
-    pub(super) time: Option<Time>,
     finder: CauseFinder,
 }
 
@@ -37,7 +35,7 @@ impl Run {
         let session = live::open(entry, start)?;
         let waits_for_user = live::waits_for_user(entry);
         let commands = session.recipe().commands.len();
-        let mut run = Self::new(entry, None, session, None, commands).into_live(None, waits_for_user);
+        let mut run = Self::new(entry, None, session, None, commands)?.into_live(None, waits_for_user);
         if let Some(live) = &mut run.live {
             live.waits_for_user = waits_for_user;
         }
@@ -52,7 +50,7 @@ impl Run {
         let playback = front::open(entry, elapsed_ms)?;
         let (time, commands) = (playback.now(), playback.session.recipe().commands.len());
         let mut run =
-            Self::new(entry, None, playback.session, None, commands).into_live(Some(time), is_paused);
+            Self::new(entry, None, playback.session, None, commands)?.into_live(Some(time), is_paused);
         if let Some(live) = &mut run.live {
             live.is_front = true;
         }
@@ -76,11 +74,10 @@ impl Run {
             shows_notation: false,
             is_front: false,
             narration,
-            time,
             finder,
         });
         let mut run =
-            Self { live, scenario: None, scenario_steps: None, story: None, measured_from: 0, ..self };
+            Self { live, time, scenario: None, scenario_steps: None, story: None, measured_from: 0, ..self };
         if run.pending_seek.is_none() {
             run.capture_frame();
         }
@@ -90,13 +87,6 @@ impl Run {
     /// Returns whether the run is a live cluster.
     pub fn is_live(&self) -> bool {
         self.live.is_some()
-    }
-
-    /// Sets the time for which a live cluster's next frame is built; `None` for the time of its step.
-    pub fn set_live_time(&mut self, time: Option<Time>) {
-        if let Some(live) = &mut self.live {
-            live.time = time;
-        }
     }
 
     /// Notes whether the user has paused a live cluster.
@@ -120,20 +110,25 @@ impl Run {
         match &self.live {
             _ if self.has_tour => Mode::Tour { screen: self.tour_screen },
             Some(live) => {
-                let time = live.time.filter(|time| *time > self.session.borrow().now());
+                let time = self.time.filter(|time| *time > self.session.borrow().now());
                 Mode::Live { time, is_paused: live.is_paused }
             }
             None => Mode::Plain,
         }
     }
 
-    /// For a live cluster, hides the finer notation unless `shows_notation` is set, and moves the main figure's conclusion into the narration.
+    /// Hides the finer notation of a pair, and of a live cluster unless `shows_notation` is set. For a live cluster alone, moves the main
+    /// figure's conclusion into the narration.
     pub(super) fn narrate_live(&mut self, figures: &mut Vec<Figure>) {
-        let Some(live) = &mut self.live else { return };
-        if let Some(tour) = self.entry.meta.tour.filter(|_| !live.shows_notation) {
+        let hides_notation =
+            self.pair.is_some() || self.live.as_ref().is_some_and(|live| !live.shows_notation);
+        if let Some(tour) = self.entry.meta.tour.filter(|_| hides_notation) {
             tour.hide_fine_notation(figures, Rc::make_mut(&mut self.frame));
         }
+        let Some(live) = &mut self.live else { return };
         let session = &mut self.session.borrow_mut();
+        // A side of a pair shows the conclusion itself.
+        let figures = if self.pair.is_some() { &mut figures.clone() } else { figures };
         live.narration = Rc::new(Narration::of(session, &mut live.finder, &self.frame, figures));
     }
 }

@@ -2,10 +2,12 @@
 
 mod frames;
 mod live;
+mod pair;
 mod restoration;
 mod stops;
 mod window;
 
+pub use pair::Pair;
 pub use window::{TimeWindow, Zoom};
 
 use super::throttle::RenderThrottle;
@@ -19,6 +21,7 @@ use playground_engine::recipe::{LENGTH_MAX, LINK_CHARS_MAX, Recipe};
 use playground_engine::scenario::Scenario;
 use playground_engine::script::Aliases;
 use playground_engine::session::{Graft, Refusal, Session};
+use playground_engine::time::Time;
 use playground_engine::tour::TourProgress;
 use playground_engine::trace::Mark;
 use playground_engine::view::figure::Figure;
@@ -67,6 +70,10 @@ pub struct Run {
     tour_progress: Option<TourProgress>,
     /// What only a live cluster has. A live cluster has no scenario and no story.
     pub live: Option<Live>,
+    /// The second side, if the run is a pair.
+    pub pair: Option<Pair>,
+    /// For a live cluster or a pair, the time for which the next frame is built; `None` for the time of its step.
+    time: Option<Time>,
     /// Whether saved branches could not be restored, and the user has not been told yet.
     pub has_lost_branches: bool,
     /// The recipe of the current branch, as of the last command or pause.
@@ -113,7 +120,7 @@ impl Run {
         let mut seek = Seek::opening(recipe.length, step);
         let is_done = seek.advance(&mut session, BLOCKING_SEEK_MS)?;
         let pending = (!is_done).then_some(seek);
-        Ok(Self::new(entry, find_scenario(entry, recipe), session, pending, recipe.commands.len()))
+        Self::new(entry, find_scenario(entry, recipe), session, pending, recipe.commands.len())
     }
 
     /// Gives a run that has just been opened its saved `branches`, of which it is branch `current`. If that takes long,
@@ -138,9 +145,9 @@ impl Run {
         let measured_from = opened.opens_at;
         let session = opened.without_empty_start().session;
         let steps = StepRange { start: session.present(), end: session.length() };
-        let scenario = entry.scenarios.iter().find(|scenario| scenario.id == id).zip(Some(steps));
+        let scenario = entry.named_runs().find(|scenario| scenario.id == id).zip(Some(steps));
         let commands = session.recipe().commands.len();
-        Ok(Self { measured_from, ..Self::new(entry, scenario, session, None, commands) })
+        Ok(Self { measured_from, ..Self::new(entry, scenario, session, None, commands)? })
     }
 
     /// Opens a protocol's first scenario, or an empty run if it has none.
@@ -160,7 +167,7 @@ impl Run {
         session: Session,
         pending_seek: Option<Seek>,
         initial_commands: usize,
-    ) -> Self {
+    ) -> Result<Self, OpenError> {
         let (scenario, scenario_steps) = scenario.unzip();
         let mut frame = session.frame(&Lens::default());
         frame.annotate_with_defaults();
@@ -177,6 +184,8 @@ impl Run {
             tour_screen: None,
             tour_progress: None,
             live: None,
+            pair: Pair::open(&session)?,
+            time: None,
             has_lost_branches: false,
             recipe: Rc::new(session.recipe()),
             frame: Rc::new(frame),
@@ -199,7 +208,7 @@ impl Run {
         } else {
             run.illustrate_progress();
         }
-        run
+        Ok(run)
     }
 
     /// Goes back to the start of a scenario that has just been opened after its first steps. Does nothing to any other run.
@@ -273,8 +282,7 @@ impl Run {
 
     /// Takes one step. Returns `false` if nothing can happen by itself.
     pub fn step(&mut self) -> bool {
-        self.set_live_time(None);
-        let has_moved = self.session.borrow_mut().step();
+        let has_moved = self.step_second_side() || self.session.borrow_mut().step();
         self.capture_frame();
         self.recipe = Rc::new(self.session.borrow().recipe());
         has_moved
@@ -289,11 +297,31 @@ impl Run {
 
     /// Goes to a step. If that takes long, [`Run::pending_seek`] is still under way on return.
     pub fn seek(&mut self, step: u64) {
-        self.set_live_time(None);
+        self.set_time(None);
         self.pending_seek = Some(Seek::to(step));
         if !self.advance_seek(BLOCKING_SEEK_MS) {
             self.capture_progress_frame();
         }
+    }
+
+    /// Goes to the last step by `time`. A live cluster or a pair then shows that time.
+    pub fn seek_time(&mut self, time: Time) {
+        let step = self.session.borrow_mut().step_at(time);
+        self.seek(step);
+        self.set_time(Some(time));
+        if self.pending_seek.is_none() {
+            self.capture_frame();
+        }
+    }
+
+    /// Sets the time for which the next frame of a live cluster or a pair is built; `None` for the time of its step.
+    pub fn set_time(&mut self, time: Option<Time>) {
+        self.time = time.filter(|_| self.plays_by_clock());
+    }
+
+    /// Returns whether the run is a live cluster or a pair, whose frames are also built between its steps.
+    pub fn plays_by_clock(&self) -> bool {
+        self.is_live() || self.pair.is_some()
     }
 
     /// Works on the pending seek for about `budget_ms`, and returns whether it has finished.
@@ -354,7 +382,7 @@ impl Run {
 
     /// Switches to another branch.
     pub fn switch_branch(&mut self, branch: usize) {
-        self.set_live_time(None);
+        self.set_time(None);
         self.session.borrow_mut().switch(branch);
         self.refresh();
     }
@@ -386,14 +414,10 @@ fn find_scenario(entry: &'static Entry, recipe: &Recipe) -> Option<(&'static Sce
         return None;
     }
     let has_same_setup = |scenario: &&Scenario| {
-        let params = recipe.params.iter().map(|(id, value)| (id.as_str(), *value));
-        recipe.seed == scenario.seed
-            && params.eq(scenario.params.iter().copied())
-            && recipe.node_numbers == scenario.node_numbers
-            && recipe.given == scenario.given
-            && recipe.regions.0.is_empty()
+        let own = scenario.begins(entry.meta);
+        own.has_params_of(recipe) && (own.seed, &own.other_side) == (recipe.seed, &recipe.other_side)
     };
-    entry.scenarios.iter().filter(has_same_setup).find_map(|scenario| {
+    entry.named_runs().filter(has_same_setup).find_map(|scenario| {
         let played = entry.scenario(scenario.id).ok()?.without_empty_start().session;
         let steps = StepRange { start: played.present(), end: played.length() };
         (played.recipe().commands == recipe.commands).then_some((scenario, steps))

@@ -7,8 +7,9 @@ use crate::playback::Zoom;
 use crate::playback::speed::Speed;
 use playground_engine::action::Command;
 use playground_engine::protocol::MainAction;
-use playground_engine::recipe::Recipe;
+use playground_engine::recipe::{OtherSide, Recipe};
 use playground_engine::script::Aliases;
+use playground_engine::time::Time;
 use std::rc::Rc;
 
 /// A lesson that has not been checked.
@@ -39,6 +40,8 @@ pub enum RunAction {
     StepBack,
     /// Pauses and goes to a step.
     Seek(u64),
+    /// Pauses and goes to a simulated time.
+    SeekTime(Time),
     /// Stops a background seek where it is. A run that is still loading loses its rest.
     CancelSeek,
     /// Goes to the next event of interest.
@@ -74,6 +77,8 @@ pub enum RunAction {
     },
     /// Plays the open run again, with the parameters and node numbers of this recipe. A live cluster starts anew.
     Rerun(Recipe),
+    /// Opens the run again as a pair with this second side, or alone.
+    Compare(Option<Box<OtherSide>>),
     /// Opens an empty run with the current parameters and this seed.
     RestartWithSeed(u64),
     /// Opens an empty run with the current parameters and a random seed.
@@ -223,6 +228,7 @@ impl RunAction {
             | Self::OpenEdited(text)
             | Self::OpenPlayed(text, _)
             | Self::OpenAnswer(text) => Downloads::of_run(text),
+            Self::Compare(Some(side)) => Downloads::of_other_side(side),
             Self::AddressChanged => Downloads::of_changed_address(),
             Self::Lesson(_) => Downloads::of_part(parts::LESSONS),
             Self::Present(_) => Downloads::of_part(parts::SLIDES),
@@ -239,6 +245,8 @@ impl RunAction {
                 | Self::Step
                 | Self::StepBack
                 | Self::Seek(_)
+                | Self::SeekTime(_)
+                | Self::Compare(_)
                 | Self::NextEvent
                 | Self::PreviousEvent
                 | Self::SwitchBranch(_)

@@ -20,7 +20,7 @@ use crate::playback::lesson::{LabState, LessonState, Mode};
 use crate::playback::presentation::PresentationView;
 use crate::playback::speed::Speed;
 use crate::playback::tour::TourView;
-use crate::playback::{Painter, Seek, SharedSession, StepRange, TimeWindow};
+use crate::playback::{Painter, Pair, Seek, SharedSession, StepRange, TimeWindow};
 use playground_course::address;
 use playground_course::live::Narration;
 use playground_engine::entry::Entry;
@@ -99,6 +99,8 @@ pub struct RunState {
     pub awaited_downloads: Option<Downloads>,
     /// What only a live cluster has.
     pub live: Option<LiveView>,
+    /// The second side, if the run is a pair.
+    pub pair: Option<Pair>,
     /// Whether time runs.
     pub playing: bool,
     /// The chosen speed.
@@ -137,6 +139,7 @@ impl RunState {
     pub fn title(&self) -> String {
         let protocol = self.entry.meta.title;
         let run = self.scenario.map(|scenario| scenario.title).or(self.is_live().then_some(LIVE_TITLE));
+        let run = run.or(self.pair.as_ref().map(|_| "Two clusters"));
         let mark = if self.has_left_scenario { " (changed)" } else { "" };
         run.map_or(protocol.to_owned(), |run| format!("{protocol} · {run}{mark}"))
     }
@@ -230,6 +233,7 @@ impl RunState {
                 is_front: live.is_front,
                 narration: live.narration.clone(),
             }),
+            pair: run.pair.clone(),
             playing: player.is_playing(),
             speed: player.speed(),
             painter: player.painter().clone(),

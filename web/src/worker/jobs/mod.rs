@@ -20,7 +20,6 @@ pub use likelihood::MeasureCurve;
 pub use module::TestModule;
 pub use playground_export::{Export, ExportSlides};
 pub use playground_service::check::Check as TestProgram;
-pub use playground_service::compare::protocols::CompareProtocols;
 pub use playground_service::explore::Explore;
 pub use playground_service::find::Find;
 pub use playground_service::grade::Grading;
@@ -164,7 +163,6 @@ jobs! {
     }
     measure_jobs {
         tasks {
-            CompareProtocols;
             SweepVariants;
         }
         calls {

@@ -19,7 +19,7 @@ const SLICE_STATES: u32 = 64;
 pub(super) enum Step {
     Continues,
     /// The condition holds at the last step of this run.
-    Reached(Recipe),
+    Reached(Box<Recipe>),
     /// The search has ended in a proof, or for this reason without one.
     Ended(Result<(), NoProof>),
 }
@@ -128,7 +128,7 @@ impl Exhaustive {
     /// Expands a few states.
     pub(super) fn advance(&mut self) -> Step {
         if let Some(transitions) = (0..SLICE_STATES).find_map(|_| self.enumeration.expand_next()) {
-            return self.replay(&transitions).map_or(Step::Continues, Step::Reached);
+            return self.replay(&transitions).map_or(Step::Continues, |run| Step::Reached(Box::new(run)));
         }
         self.enumeration
             .progress()

@@ -254,7 +254,7 @@ impl Finder {
                 }
             }
             FindPhase::Checking => match self.exhaustive.as_mut().map(Exhaustive::advance) {
-                Some(Step::Reached(recipe)) => self.claim_run(recipe, 0, None),
+                Some(Step::Reached(recipe)) => self.claim_run(*recipe, 0, None),
                 Some(Step::Ended(proof)) => self.end_check(proof),
                 Some(Step::Continues) | None => {}
             },

@@ -11,7 +11,7 @@ const VACUOUS_RUNS_MAX: u32 = 64;
 /// A provisional search result, held back until each subcondition that it depends on has been observed to be true in some run.
 pub(super) enum Claim {
     /// A run that satisfies the condition only through a `not X` whose `X` has not yet been observed, and the index of its cluster.
-    Run(Recipe, usize),
+    Run(Box<Recipe>, usize),
     /// A proof that the condition is unreachable. Holds the search for runs in which its subconditions are true individually.
     Proof(Box<Witnesses>),
 }
@@ -28,7 +28,7 @@ impl Finder {
         if negated.unseen().is_empty() || predicate.holds(&self.open(&run), self.start.length) {
             self.shorten(&run, predicate);
         } else {
-            self.claim = Some(Claim::Run(run, cluster));
+            self.claim = Some(Claim::Run(Box::new(run), cluster));
         }
     }
 
@@ -62,7 +62,7 @@ impl Finder {
                         self.conclude();
                     }
                 } else if witnesses.unseen().len() < unseen {
-                    self.claim_run(run, cluster, self.origin);
+                    self.claim_run(*run, cluster, self.origin);
                 } else {
                     self.claim = Some(Claim::Run(run, cluster));
                 }

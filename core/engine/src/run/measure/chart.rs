@@ -9,7 +9,7 @@ use std::ops::Range;
 
 impl Evidence<'_> {
     /// Returns the curve of each of `clients`. It steps to the latency of each command at the command's invocation, and stands at
-    /// [`PATIENCE_US`] while the client has no service.
+    /// [`PATIENCE_US`] while the client has no service, and afterwards if no later command is served in time.
     pub(crate) fn latency_curves(&self, clients: &[NodeId]) -> Vec<Vec<(i64, i64)>> {
         let unserved = self.unserved().unwrap_or_default();
         let curve = |client: &NodeId| {
@@ -18,10 +18,8 @@ impl Evidence<'_> {
             let mut levels = served.clone();
             for Range { start, end } in outages {
                 let next = served.get(served.partition_point(|(at, _)| at < end));
-                // After its last outage, a curve ends if nothing has been served since.
-                let idle_us =
-                    if outages.last().is_some_and(|last| last.end == *end) { PATIENCE_US } else { 0 };
-                let after = next.map_or(idle_us, |(_, us)| *us);
+                // If nothing has been served since, the curve stays at the top.
+                let after = next.map_or(PATIENCE_US, |(_, us)| *us);
                 levels.extend([(*start, PATIENCE_US), (*end, after)]);
             }
             levels.sort_by_key(|(at, _)| *at);
@@ -77,7 +75,7 @@ mod tests {
     use crate::spec::param::Params;
 
     #[test]
-    fn a_curve_is_at_the_top_exactly_while_its_client_has_no_service() {
+    fn a_curve_stays_at_the_top_until_a_request_is_served_in_time() {
         let asked = |(at_ms, end_ms): (u64, Option<u64>)| {
             let ended = end_ms.map(|ms| (Time(ms * MS), true));
             Asked { node: NodeId(0), operation: 0, reads: false, at: Time(at_ms * MS), ended }
@@ -88,16 +86,7 @@ mod tests {
         let curve = run.latency_curves(&[NodeId(0)]).remove(0);
         assert_eq!(
             Vec::from_iter(curve.iter().map(|(x, y)| [x / 1_000_000, y / 1_000_000])),
-            [
-                [0, 70],
-                [400, 70],
-                [400, 500],
-                [1_000, 500],
-                [1_000, 0],
-                [2_000, 0],
-                [2_000, 500],
-                [3_000, 500]
-            ]
+            [[0, 70], [400, 70], [400, 500], [3_000, 500]]
         );
     }
 }

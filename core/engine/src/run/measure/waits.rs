@@ -7,7 +7,7 @@
 use super::{Asked, Evidence, PATIENCE_US, percentile, ratio};
 use crate::base::action::Command;
 use crate::base::id::NodeId;
-use crate::base::time::Time;
+use crate::base::time::{MS, Time};
 use crate::kernel::trace::MilestoneKind;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -57,8 +57,16 @@ impl Evidence<'_> {
         let unserved_us: u64 = self.unserved()?.values().map(|periods| total_us(periods)).sum();
         // In a system without clients, each node that was asked stands for one.
         let askers = self.operations.iter().map(|asked| &asked.node);
-        let all_us = BTreeSet::from_iter(self.clients.iter().chain(askers)).len() as u64 * self.now.us();
+        let all_us = BTreeSet::from_iter(self.clients.iter().chain(askers)).len() as u64
+            * self.now.since(self.load_start());
         ratio(all_us - unserved_us, all_us)
+    }
+
+    /// Returns when clients begin to use the system. The time before that is left out, because it would count as service.
+    fn load_start(&self) -> Time {
+        let delay = self.params.iter().find(|(spec, _)| spec.id == "client-start-ms");
+        let first_request = self.operations.first().map_or(self.now, |asked| asked.at);
+        first_request.min(Time(delay.map_or(0, |(_, ms)| ms * MS)))
     }
 
     /// Returns the time, in microseconds, for which the worst served client had no service.
@@ -117,7 +125,6 @@ fn total_us(periods: &[Range<Time>]) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::time::MS;
     use crate::spec::param::Params;
     use crate::view::{Mark, MarkKind};
 

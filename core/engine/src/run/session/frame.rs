@@ -7,7 +7,7 @@ use crate::base::regions::RegionMap;
 use crate::base::time::Time;
 use crate::run::meta::Meta;
 use crate::run::vocabulary::Vocabulary;
-use crate::spec::param::{ParamGroup, ParamSpec};
+use crate::spec::param::{ParamGroup, ParamSpec, Params};
 use crate::view::{Annotations, Frame, Idle, Lens, NodeFrame, VerdictView};
 use std::sync::Arc;
 
@@ -15,6 +15,11 @@ impl Session {
     /// Returns the protocol's description.
     pub fn meta(&self) -> &'static Meta {
         self.world.meta()
+    }
+
+    /// Returns the values of the parameters.
+    pub fn params(&self) -> &Params {
+        &self.params
     }
 
     /// Returns the current step.

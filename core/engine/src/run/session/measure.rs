@@ -4,6 +4,7 @@ use super::Session;
 use crate::base::id::NodeId;
 use crate::base::member::MemberKind;
 use crate::base::operation::Outcome;
+use crate::base::time::Time;
 use crate::run::measure::{
     Asked, Disturbances, Evidence, Measure, PATIENCE_US, Setting, common, digits, is_per_client,
 };
@@ -48,8 +49,14 @@ impl Session {
 
     /// Returns the measures of the run up to the current step: the protocol's own, and then the common ones.
     pub fn measures(&self) -> Measures {
+        self.measures_at(self.now())
+    }
+
+    /// Like [`Session::measures`], at a `time` between the current step and the next. Clients that wait have then waited longer.
+    pub fn measures_at(&self, time: Time) -> Measures {
         let (meta, disturbances) = (self.world.meta(), self.disturbances());
         self.with_evidence(|evidence, setting| {
+            let evidence = &Evidence { now: time.max(evidence.now), ..*evidence };
             let view = |measure: &Measure, is_common| MeasureView {
                 id: measure.id,
                 title: measure.title,

@@ -48,7 +48,7 @@ use crate::base::story_names::StoryNames;
 use crate::base::time::Time;
 use crate::run::any_world::AnyWorld;
 use crate::run::open::OpenError;
-use crate::run::recipe::{COMMANDS_MAX, LENGTH_MAX, Recipe};
+use crate::run::recipe::{COMMANDS_MAX, LENGTH_MAX, OtherSide, Recipe};
 use crate::spec::param::{ParamSpec, Params};
 use crate::view::{ExampleSource, Mark, MarkKind, Status};
 use branch::{Branch, Broken, Checkpoint, StatusSpan};
@@ -64,6 +64,8 @@ pub struct Session {
     params: Params,
     /// The rows of the given state.
     given: Vec<String>,
+    /// The other side of a pair, which the session only passes on to its recipes.
+    other_side: Option<Box<OtherSide>>,
     pub(crate) names: StoryNames,
     seed: u64,
     /// The revision that the run's recipes state, so that an old hand-in is still recognised after it has been opened.
@@ -111,6 +113,7 @@ impl Session {
             revision,
             params,
             given: recipe.given.clone(),
+            other_side: recipe.other_side.clone(),
             names: StoryNames::none(world.shared_roster()),
             seed: recipe.seed,
             world,

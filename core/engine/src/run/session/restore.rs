@@ -28,6 +28,7 @@ impl Session {
             names: self.names.for_recipe(),
             given: self.given.clone(),
             regions: self.regions().map(|map| map.regions.clone()).unwrap_or_default(),
+            other_side: self.other_side.clone(),
             revision: self.revision,
             seed: self.seed,
             commands: branch.commands.clone(),

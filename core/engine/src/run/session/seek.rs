@@ -2,6 +2,7 @@
 
 use super::Session;
 use super::marks::mark_here;
+use crate::base::action::Command;
 use crate::base::time::Time;
 use crate::run::open::OpenError;
 use crate::run::refusal::Refusal;
@@ -75,6 +76,16 @@ impl Session {
             Some(_) => Some(self.world.now()),
             None => self.world.next_at(),
         }
+    }
+
+    /// Returns the time after the next step. That differs from [`Session::next_at`] only if the step is a wait.
+    pub fn next_step_end(&self) -> Option<Time> {
+        let Some((_, Command::Wait { by_us })) = self.current_branch().command_after(self.world.step())
+        else {
+            return self.next_at();
+        };
+        let end = self.now().after(*by_us);
+        Some(self.world.next_at().map_or(end, |next| next.clamp(self.now(), end)))
     }
 
     /// Takes all steps up to and including the time `until`, but at most `steps_max`. Returns why it stopped.

@@ -131,6 +131,13 @@ impl ParamSpec {
         }
     }
 
+    /// Formats the parameter with a value, as after `with` in a run text: `pre-vote on`.
+    pub fn setting(&self, value: u64) -> String {
+        let (id, value) = (self.id, self.show(value));
+        // A comma separates parameters, so a value that contains one is quoted.
+        if value.contains(',') { format!("{id} \"{value}\"") } else { format!("{id} {value}") }
+    }
+
     /// Formats a value for a reader: `150 ms`, `every side`. [`Self::parse`] accepts the result.
     #[doc(hidden)]
     pub fn describe(&self, value: u64) -> String {

@@ -18,7 +18,7 @@ mod view;
 
 pub use doubter::{Doubter, Doubters, Told};
 pub use message::{ClientReply, ClientRequest, ReplyOutcome};
-pub use params::{LOAD, LOAD_MS, READS};
+pub use params::{LOAD, LOAD_MS, READS, START_MS};
 pub use rules::ClientRules;
 pub use state::{Answered, Client, Pending};
 pub use view::{down_view, memory_panel, up_view};
@@ -116,6 +116,8 @@ pub struct Clients {
     pub request_timeout_us: u64,
     /// Interval at which each client generates commands, in microseconds; 0 for never.
     pub load_us: u64,
+    /// Time from a client's start until that interval begins, in microseconds.
+    pub start_us: u64,
     /// Whether the generated load is closed-loop, open-loop or Poisson.
     pub load: Load,
     /// The share of reads among the generated commands, in per cent.
@@ -128,7 +130,7 @@ impl Clients {
     /// Starts a client with the serial number from its disk. A reused number would get an old command's answer.
     pub fn start<P: Serves>(&self, ctx: &mut Ctx<'_, P>, sequence: u32) -> Client {
         ctx.why(&self.rules.starts, [], ());
-        self.set_load_timer(ctx);
+        self.set_load_timer(ctx, self.start_us);
         Client { sequence, leader: NodeId(0), outstanding: None, queue: VecDeque::new(), answered: None }
     }
 
@@ -182,7 +184,7 @@ impl Clients {
     /// Generates a busy client's next command. Under open-loop load it does so even while one is outstanding: the new command is
     /// queued, and its latency includes the time in the queue.
     pub fn on_load<P: Serves>(&self, ctx: &mut Ctx<'_, P>, c: &mut Client) {
-        self.set_load_timer(ctx);
+        self.set_load_timer(ctx, 0);
         if c.outstanding.is_some() && self.load == Load::Closed {
             return ctx.why(&self.rules.busy, [], ());
         }
@@ -265,13 +267,13 @@ impl Clients {
         }
     }
 
-    fn set_load_timer<P: Serves>(&self, ctx: &mut Ctx<'_, P>) {
+    fn set_load_timer<P: Serves>(&self, ctx: &mut Ctx<'_, P>, delay_us: u64) {
         if self.load_us > 0 {
             let (least, most) = match self.load {
                 Load::Poisson => self.load.next_us(self.load_us, |count| ctx.choose(count)),
                 Load::Open | Load::Closed => (self.load_us, self.load_us),
             };
-            ctx.set_timer(P::client_timer(ClientTimer::Load), least, most);
+            ctx.set_timer(P::client_timer(ClientTimer::Load), delay_us + least, delay_us + most);
         }
     }
 }

@@ -35,3 +35,13 @@ pub const READS: ParamSpec = ParamSpec {
     group: ParamGroup::Timing,
     bound: None,
 };
+
+/// The time for which a client generates no request after it starts.
+pub const START_MS: ParamSpec = ParamSpec {
+    id: "client-start-ms",
+    title: "Client start delay",
+    help: "How long a client waits after its start before the client request interval begins. This lets the cluster elect a leader first.",
+    kind: ParamKind::Number { min: 0, max: 60_000, default: 0, unit: "ms" },
+    group: ParamGroup::Timing,
+    bound: None,
+};

@@ -5,7 +5,7 @@ use all_systems::find;
 use playground_core::registry::Systems as _;
 use playground_core::session::Session;
 use playground_core::view::Lens;
-use playground_course::side_by_side::Aligner;
+use playground_course::difference::Aligner;
 use playground_course::stops;
 
 fn last_title(session: &Session) -> String {

@@ -33,6 +33,7 @@ impl Pbft {
                 load_us: self.client_load_us,
                 load: self.client_load,
                 read_percent: self.read_percent,
+                start_us: self.client_start_us,
                 rules: &rules::CLIENT,
             },
             equal: self.faulty_max() + 1,

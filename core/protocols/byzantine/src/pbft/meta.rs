@@ -195,6 +195,7 @@ params! {
         "Clients do not wait for f + 1 matching replies.";
     choice client_load: Load => client::LOAD;
     number read_percent => client::READS;
+    ms client_start_us => client::START_MS;
 }
 
 /// Display names for the values of [`AT`]. Replicas beyond this list are selected by number.

@@ -160,6 +160,7 @@ params! {
     flag learns_beyond_gaps = true, "learn-beyond-gaps", "Learn beyond gaps",
         "A follower can learn that a slot is chosen while it lacks an earlier one. Otherwise it learns only in slot order, as in Raft.";
     number read_percent => client::READS;
+    ms client_start_us => client::START_MS;
 }
 
 const OPERATIONS: &[OperationSpec] = &[

@@ -111,6 +111,7 @@ impl MultiPaxos {
             load_us: self.client_load_us,
             load: self.client_load,
             read_percent: self.read_percent,
+            start_us: self.client_start_us,
             rules: &rules::CLIENT,
         }
     }

@@ -104,6 +104,7 @@ pub(super) const META: Meta = Meta {
     roles: &["leader", "candidate", "pre-candidate", "follower", "learner", "no member", "client"],
     tour: Some(&super::tour::TOUR),
     simplifications: SIMPLIFICATIONS,
+    pairs: super::pairs::ALL,
     main_actions: &[
         MainAction::request("Write", &["put"]).at("c1"),
         MainAction::request("Read", &["get"]),
@@ -247,6 +248,7 @@ params! {
     choice back_up: BackUp, "back-up", "Lower nextIndex",
         "After a refusal, a leader skips the follower’s whole conflicting term, or goes back one entry as in Figure 2 (§5.3).";
     number read_percent => client::READS;
+    ms client_start_us => client::START_MS;
 }
 const _: () = assert!(PIECES == 8, "by default a snapshot is sent in one chunk");
 

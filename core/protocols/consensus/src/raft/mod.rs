@@ -101,6 +101,7 @@ mod measures;
 mod membership;
 pub mod message;
 mod meta;
+mod pairs;
 mod properties;
 mod read_index;
 mod reads;
@@ -144,6 +145,7 @@ impl Raft {
             load_us: self.client_load_us,
             load: self.client_load,
             read_percent: self.read_percent,
+            start_us: self.client_start_us,
             rules: &rules::CLIENT,
         }
     }

@@ -75,6 +75,7 @@ pub(super) const META: Meta = Meta {
     roles: &["coordinator", "manager", "in doubt", "all ready", "committed", "aborted"],
     tour: Some(&super::tour::TOUR),
     simplifications: SIMPLIFICATIONS,
+    pairs: super::pairs::ALL,
     main_actions: &[
         MainAction::request("Begin a transaction", &["begin"]).at("t"),
         MainAction::request("Vote no next time", &["refuse"]).at("r"),

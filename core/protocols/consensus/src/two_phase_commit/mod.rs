@@ -50,6 +50,7 @@ mod figure;
 mod manager;
 pub mod message;
 mod meta;
+mod pairs;
 mod properties;
 mod rules;
 mod scenarios;

@@ -126,6 +126,7 @@ pub(super) const META: Meta = Meta {
     ],
     tour: Some(&super::tour::TOUR),
     simplifications: SIMPLIFICATIONS,
+    pairs: super::pairs::ALL,
     main_actions: &[
         MainAction::request("Order a ticket", &["order"]),
         MainAction::request("Slow the server down", &["slow"]),

@@ -49,6 +49,7 @@ mod conditions;
 mod figure;
 mod ghost;
 mod meta;
+mod pairs;
 mod properties;
 mod rules;
 mod scenarios;

@@ -104,6 +104,7 @@ pub(super) const META: Meta = Meta {
     roles: &["primary", "backup", "next primary", "between views", "left out", "monitor", "client"],
     tour: Some(&super::tour::TOUR),
     simplifications: SIMPLIFICATIONS,
+    pairs: super::pairs::ALL,
     main_actions: &[
         MainAction::request("Write", &["put"]),
         MainAction::request("Read", &["get"]),
@@ -196,6 +197,7 @@ params! {
         "This many servers, counted from the last, are in another region. They replicate the log, but the monitor never promotes \
          them. The first server is never remote.";
     number read_percent => client::READS;
+    ms client_start_us => client::START_MS;
 }
 
 /// Where the simulation differs from its sources and from real systems.

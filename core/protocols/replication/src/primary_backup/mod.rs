@@ -55,6 +55,7 @@ mod figure;
 mod message;
 mod meta;
 mod monitor;
+mod pairs;
 mod primary;
 mod properties;
 mod resync;
@@ -194,6 +195,7 @@ impl Hires for PrimaryBackup {
             load_us: self.load_us,
             load: self.load,
             read_percent: self.read_percent,
+            start_us: self.client_start_us,
             rules: &rules::CLIENT,
         }
     }

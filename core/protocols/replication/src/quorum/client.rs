@@ -34,7 +34,7 @@ impl Plays<Box<Client>> for Quorum {
     type Disk = Memory;
 
     fn on_start(&self, ctx: &mut Ctx<'_, Self>, memory: Memory) -> Box<Client> {
-        self.set_load_timer(ctx);
+        self.set_load_timer(ctx, self.client_start_us);
         let (r, w) = (self.r as u8, self.w as u8);
         Box::new(Client { memory, r, w, round: None, queue: VecDeque::new(), done: None })
     }
@@ -105,16 +105,16 @@ impl Plays<Box<Client>> for Quorum {
 }
 
 impl Quorum {
-    fn set_load_timer(&self, ctx: &mut Ctx<'_, Self>) {
+    fn set_load_timer(&self, ctx: &mut Ctx<'_, Self>, delay_us: u64) {
         match self.steady_us {
             0 => ctx.pace(Timer::Load, self.load_us),
-            us => ctx.set_timer(Timer::Load, us, us),
+            us => ctx.set_timer(Timer::Load, delay_us + us, delay_us + us),
         }
     }
 
     /// Handles the load timer: starts a read, or a write of a generated value, unless the client is busy.
     fn on_load(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client) {
-        self.set_load_timer(ctx);
+        self.set_load_timer(ctx, 0);
         if c.round.is_some() {
             return ctx.why(&rules::IS_BUSY, [], ());
         }

@@ -115,6 +115,7 @@ pub(super) const META: Meta = Meta {
     roles: &["replica", "stand-in", "client", "reading", "writing"],
     tour: Some(&super::tour::TOUR),
     simplifications: SIMPLIFICATIONS,
+    pairs: super::pairs::ALL,
     main_actions: &[
         // The partition leaves the writer with a majority, and the reader with a minority.
         MainAction::request("Write", &["put"]).at("c2"),
@@ -209,6 +210,7 @@ params! {
          the value.";
     ms steady_us => client::LOAD_MS;
     number read_percent => client::READS;
+    ms client_start_us => client::START_MS;
 }
 
 /// Number of random trials of the WARS latency model (Bailis et al. 2012) used to estimate the share of stale reads.

@@ -50,6 +50,7 @@ mod ghost;
 mod given;
 mod message;
 mod meta;
+mod pairs;
 mod properties;
 mod replica;
 mod rules;

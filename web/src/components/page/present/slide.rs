@@ -1,8 +1,11 @@
 //! The slide: its caption, question or task, and the picture.
 
 use super::{Control, Overlay, button, next_lesson, on_click};
+use crate::components::actions::Toolbar;
 use crate::components::join::JoinCode;
+use crate::components::lazy::Lazy;
 use crate::components::narration::{variant_label, worst_finding};
+use crate::components::pair::PairStage;
 use crate::components::prose::lesson_line;
 use crate::components::slide_picture::LiveSlidePicture;
 use crate::components::slide_text::{caption, place_name, slide_text};
@@ -39,7 +42,11 @@ pub(super) fn render(
             </div>
             if has_picture {
                 <div class="present-picture">
-                    <LiveSlidePicture slide={slide.clone()} is_what_if={view.is_what_if} {is_swapped} />
+                    if run.pair.is_some() {
+                        <div class="picture slide-picture"><Lazy<PairStage> /><Toolbar /></div>
+                    } else {
+                        <LiveSlidePicture slide={slide.clone()} is_what_if={view.is_what_if} {is_swapped} />
+                    }
                 </div>
             }
             if asks {
@@ -52,7 +59,8 @@ pub(super) fn render(
                     }
                 </div>
             }
-            if has_picture {
+            // The sides of a pair have their own findings.
+            if has_picture && run.pair.is_none() {
                 { status(view, run) }
             }
         </main>

@@ -34,6 +34,11 @@ impl FindForm {
         Self { slug, condition, wants_focus: true, ..Self::default() }
     }
 
+    /// Returns this form with the wish to focus its condition.
+    pub(super) fn focused(&self) -> Self {
+        Self { wants_focus: true, ..self.clone() }
+    }
+
     /// Returns the form for a protocol. The condition of another protocol is dropped.
     fn for_protocol(&self, slug: &'static str) -> Self {
         let condition = if self.slug == slug { self.condition.clone() } else { String::new() };

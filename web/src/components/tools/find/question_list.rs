@@ -49,16 +49,18 @@ pub(super) fn QuestionList(props: &QuestionListProps) -> Html {
                     for (row, index) in matches.indices.iter().enumerate() {
                         { question_row(row, &questions[*index], &props.on_pick) }
                     }
-                    <li>
-                        <button type="button" id={row_id(last)} class="questions-own" onkeydown={move_focus(Some(last))}
-                            onclick={props.on_condition.reform(move |_| condition.clone())}>
-                            if is_condition {
-                                { format!("Search for “{}”…", props.filter.trim()) }
-                            } else {
-                                { "Something else: build a condition…" }
-                            }
-                        </button>
-                    </li>
+                    if !props.filter.trim().is_empty() {
+                        <li>
+                            <button type="button" id={row_id(last)} class="questions-own" onkeydown={move_focus(Some(last))}
+                                onclick={props.on_condition.reform(move |_| condition.clone())}>
+                                if is_condition {
+                                    { format!("Search for “{}”…", props.filter.trim()) }
+                                } else {
+                                    { "Something else: build a condition…" }
+                                }
+                            </button>
+                        </li>
+                    }
                 </ul>
             }
         </>

@@ -1,4 +1,4 @@
-//! The tab that lists a system's questions, and answers the one that is picked.
+//! The tab *Ask*: lists a system's questions, answers the one that is picked, and leads to the user's own question.
 
 use super::bounds::FindBounds;
 use super::find_answer::{find_answer, has_faulty_variant};
@@ -22,7 +22,7 @@ use yew::prelude::*;
 
 const HEADING_ID: &str = "question-asked";
 
-/// The user's input in the Questions tab.
+/// The user's input in the list of questions.
 #[derive(Clone, Default, PartialEq)]
 pub(in crate::components::tools) struct QuestionsForm {
     /// The slug of the system that this form was filled in for.
@@ -71,6 +71,16 @@ pub fn QuestionsTab() -> Html {
     let on_pick = on_ask.reform(|question: Question| (question.clone(), question.bounds.into()));
     // The form's slug is empty only until the form is first used, so `?ask=` is applied only once.
     use_addressed_question(list.result().filter(|_| tab.form.slug.is_empty()), on_pick.clone());
+    // Each of these buttons disappears when it is pressed.
+    let on_properties = dispatcher.reform(|_| {
+        focus::move_to_tool_panel();
+        LayoutAction::OpenSearch(SearchTab::Check)
+    });
+    let find_form = find_tab.form.clone();
+    let on_own_condition = dispatcher.reform(move |_| {
+        find_form.set(find_form.focused());
+        LayoutAction::OpenSearch(SearchTab::Find)
+    });
     let on_condition = dispatcher.reform(move |condition: String| {
         find_tab.task.clear();
         find_tab.form.set(FindForm::new(slug, condition));
@@ -90,6 +100,10 @@ pub fn QuestionsTab() -> Html {
     }
     html! {
         <div class="find" key="list">
+            <div class="button-row">
+                <button type="button" id="ask-condition" class="button" onclick={on_own_condition}>{ "Type a condition" }</button>
+                <button type="button" id="ask-properties" class="button" onclick={on_properties}>{ "Can any property be violated?" }</button>
+            </div>
             if list.phase().error().is_some() {
                 { task_status(&list, None) }
             } else {

@@ -4,7 +4,6 @@ use super::answer::{VerdictKind, other_run_note, run_buttons, run_text, verdict_
 use super::condition_field::{ConditionField, FIELD_ID, parse_condition};
 use super::progress::{Activity, refusal, task_status};
 use super::{Subject, TabContext, use_tab};
-use crate::components::tools::side_by_side::{RunPair, use_side_by_side};
 use crate::state::{Dispatcher, Phase, RunAction, RunState, TaskHandle, use_dispatcher, use_run};
 use crate::ui::{Checkbox, focus};
 use crate::worker::jobs::Shorten;
@@ -39,7 +38,7 @@ impl ShortenForm {
 /// The removal of actions that the run's outcome does not need.
 #[component]
 pub fn ShortenTab() -> Html {
-    let (run, dispatcher, on_compare) = (use_run(), use_dispatcher(), use_side_by_side());
+    let (run, dispatcher) = (use_run(), use_dispatcher());
     let slug = run.entry.meta.slug;
     let tab = use_tab::<ShortenForm, Shorten>(slug);
     let stored = tab.form.clone();
@@ -79,7 +78,7 @@ pub fn ShortenTab() -> Html {
                 }
             </form>
             <div>{ status(&tab.task) }</div>
-            <div class="find-answers" aria-live="polite">{ answer(&tab, &run, &dispatcher, &on_compare) }</div>
+            <div class="find-answers" aria-live="polite">{ answer(&tab, &run, &dispatcher) }</div>
         </div>
     }
 }
@@ -97,13 +96,12 @@ fn answer(
     TabContext { task, subject, .. }: &TabContext<ShortenForm, Shorten>,
     run: &RunState,
     dispatcher: &Dispatcher,
-    on_compare: &Callback<RunPair>,
 ) -> Html {
     match (subject.as_ref(), task.result(), task.phase()) {
         (Some(subject), Some(report), _) => html! {
             <>
                 { other_run_note(subject, [&report.recipe], run) }
-                { shortened_box(subject, &report, dispatcher, on_compare) }
+                { shortened_box(subject, &report, dispatcher) }
             </>
         },
         (Some(subject), _, Phase::Refused(_)) => other_run_note(subject, [], run),
@@ -112,17 +110,9 @@ fn answer(
     }
 }
 
-fn shortened_box(
-    subject: &Subject,
-    report: &Report,
-    dispatcher: &Dispatcher,
-    on_compare: &Callback<RunPair>,
-) -> Html {
+fn shortened_box(subject: &Subject, report: &Report, dispatcher: &Dispatcher) -> Html {
     let Report { headline, sentence, recipe, text, progress, .. } = report;
     let change = |before: u64, after: u64| format!("{} → {}", grouped(before), grouped(after));
-    let runs = [("Original".into(), subject.run.to_link()), ("Shortened".into(), recipe.to_link())];
-    let onclick = on_compare.reform(move |_: MouseEvent| runs.clone());
-    let compare = html! { <button type="button" class="button" {onclick}>{ "Side by side" }</button> };
     let details = html! {
         <>
             <p>{ sentence }</p>
@@ -130,7 +120,7 @@ fn shortened_box(
                 <div><dt>{ "Actions" }</dt><dd>{ change(progress.actions_before as u64, progress.actions as u64) }</dd></div>
                 <div><dt>{ "Steps" }</dt><dd>{ change(subject.run.length, recipe.length) }</dd></div>
             </dl>
-            { run_buttons(recipe, dispatcher, compare) }
+            { run_buttons(recipe, dispatcher, Html::default()) }
             { run_text(text) }
         </>
     };

@@ -1,6 +1,5 @@
 //! What happened at the jump, and the two continuations from there.
 
-use crate::components::tools::side_by_side::use_side_by_side;
 use crate::navigation::location;
 use crate::state::{Dispatcher, RunAction, use_dispatcher};
 use crate::ui::focus;
@@ -23,12 +22,8 @@ pub(super) struct JumpDetailsProps {
 /// The sentences of the jump's steps, and the buttons for that step and for the continuations.
 #[component]
 pub(super) fn JumpDetails(JumpDetailsProps { explanation, step, on_step }: &JumpDetailsProps) -> Html {
-    let (dispatcher, side_by_side) = (use_dispatcher(), use_side_by_side());
+    let dispatcher = use_dispatcher();
     let (Explanation { steps, report: Report { bad, good, .. } }, step) = (explanation, *step);
-    let on_compare = bad.as_ref().zip(good.as_ref()).map(|(bad, good)| {
-        let runs = [(BAD.to_owned(), bad.link.clone()), (GOOD.to_owned(), good.link.clone())];
-        side_by_side.reform(move |_: MouseEvent| runs.clone())
-    });
     html! {
         <>
             <ul class="likelihood-steps">{ for steps.iter().map(|text| step_item(text, steps.len() > 1)) }</ul>
@@ -36,10 +31,6 @@ pub(super) fn JumpDetails(JumpDetailsProps { explanation, step, on_step }: &Jump
                 <button type="button" class="button primary show-jump" onclick={on_step.reform(move |_| step)}>
                     { format!("Show step {step}") }
                 </button>
-                if let Some(onclick) = on_compare {
-                    <button type="button" class="button compare-continuations" {onclick}
-                        title="Shows the two continuations below side by side">{ "Side by side" }</button>
-                }
             </div>
             <ul class="likelihood-continuations" aria-label="Two continuations">
                 { for bad.iter().map(|own| continuation(own, BAD, "is-bad", &dispatcher)) }

@@ -1,6 +1,5 @@
-//! The measures tool: the run's measures up to the current step, a sweep over seeds, and a comparison of protocols.
+//! The measures tool: the run's measures up to the current step, and a sweep over seeds.
 
-mod comparison;
 mod latency;
 mod load;
 mod sweep;
@@ -13,7 +12,6 @@ use crate::ui::{dom, focus, side};
 use crate::worker::jobs::Measure;
 use crate::worker::jobs::measure::Gauge;
 use crate::worker::messages::Job;
-use comparison::ComparisonSection;
 use latency::LatencyFigure;
 use load::SteadyLoad;
 use playground_engine::measure::Unit;
@@ -26,7 +24,7 @@ use yew::prelude::*;
 /// The time between two measurements of a playing run.
 const INTERVAL_MS: f64 = 500.0;
 
-/// The panel of measures. The sweep and the comparison go on while it is closed.
+/// The panel of measures. The sweep goes on while it is closed.
 #[component]
 pub fn MeasuresTool() -> Html {
     let run = use_run();
@@ -63,7 +61,6 @@ pub fn MeasuresTool() -> Html {
                 <p class="fine" role="status">{ "Measuring" }</p>
             }
             <SweepSection />
-            <ComparisonSection />
         </ToolPanel>
     }
 }

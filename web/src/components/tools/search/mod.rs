@@ -1,4 +1,4 @@
-//! The search panel, and its tab for the search for a counterexample among the continuations of the current step.
+//! The search panel, and its view for the search for a counterexample among the continuations of the current step.
 //! A counterexample becomes a branch of the run.
 
 mod form;

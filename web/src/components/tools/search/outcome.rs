@@ -84,7 +84,7 @@ fn describe_assumptions(run: &RunState) -> Option<String> {
         }
     }
     (!texts.is_empty()).then(|| {
-        format!("A failure counts only while the property’s assumptions hold: {}. “Find a run” can look beyond them.", texts.join("; "))
+        format!("A failure counts only while the property’s assumptions hold: {}. A search for a typed condition can look beyond them.", texts.join("; "))
     })
 }
 

@@ -7,19 +7,15 @@ use crate::components::tools::find::{
 };
 use crate::components::tools::kept::Kept;
 use crate::components::tools::likelihood::{LikelihoodContext, LikelihoodTab};
-use crate::components::tools::side_by_side::{CompareTab, Opener};
 use crate::state::{LayoutAction, SearchTab, Tool, use_dispatcher, use_layout};
 use crate::ui::side;
 use yew::prelude::*;
 
 /// Each tab with its button's id and label.
-const TABS: [(SearchTab, &str, &str); 6] = [
-    (SearchTab::Questions, "search-tab-questions", "Questions"),
-    (SearchTab::Find, "search-tab-find", "Find a run"),
-    (SearchTab::Check, "search-tab-check", "Check properties"),
+const TABS: [(SearchTab, &str, &str); 3] = [
+    (SearchTab::Questions, "search-tab-ask", "Ask"),
     (SearchTab::Shorten, "search-tab-shorten", "Shorten"),
     (SearchTab::Likelihood, "search-tab-likelihood", "When did it go wrong?"),
-    (SearchTab::Compare, "search-tab-compare", "Compare"),
 ];
 
 /// The search panel with its tabs.
@@ -36,21 +32,22 @@ pub fn SearchTool() -> Html {
         SearchTab::Likelihood => {
             html! { <Kept<LikelihoodContext>><LikelihoodTab /></Kept<LikelihoodContext>> }
         }
-        SearchTab::Compare => html! { <CompareTab /> },
     };
+    let is_own_question = matches!(open_tab, SearchTab::Check | SearchTab::Find);
+    let pressed_tab = if is_own_question { SearchTab::Questions } else { open_tab };
     let on_close = dispatcher.callback(LayoutAction::ToggleTool(Tool::Search));
     html! {
         <ToolPanel id={Tool::Search.element_id()} class="explore" label="Search runs">
             { side::heading("Search runs".into(), Some(("Close the search", on_close))) }
             <div class="search-tabs" role="group" aria-label="Kind of search">
                 for (tab, id, label) in TABS {
-                    <button type="button" {id} class="button" aria-pressed={(open_tab == tab).to_string()}
+                    <button type="button" {id} class="button" aria-pressed={(pressed_tab == tab).to_string()}
                         onclick={dispatcher.callback(LayoutAction::OpenSearch(tab))}>
                         { label }
                     </button>
                 }
             </div>
-            <Kept<Opener>>{ content }</Kept<Opener>>
+            { content }
         </ToolPanel>
     }
 }

@@ -189,6 +189,7 @@ impl Controller {
         self.has_left_first_run |= matches!(
             action,
             RunAction::Rerun(_)
+                | RunAction::Compare(_)
                 | RunAction::RestartWithSeed(_)
                 | RunAction::RestartWithRandomSeed
                 | RunAction::OpenLive
@@ -208,6 +209,7 @@ impl Controller {
             RunAction::Step => self.player.step(),
             RunAction::StepBack => self.player.step_back(),
             RunAction::Seek(step) => self.player.seek(step),
+            RunAction::SeekTime(time) => self.player.seek_time(time),
             RunAction::CancelSeek => self.cancel_seek(),
             RunAction::NextEvent => self.player.next_event(),
             RunAction::PreviousEvent => self.player.previous_event(),
@@ -230,6 +232,7 @@ impl Controller {
                 self.player.follow_counterexample(branch, step, &link);
             }
             RunAction::Rerun(settings) => self.rerun(&settings),
+            RunAction::Compare(side) => self.compare(side),
             RunAction::RestartWithSeed(seed) => self.restart(seed),
             RunAction::RestartWithRandomSeed => self.restart(random_seed()),
             RunAction::OpenLive => self.open_live(&live::recipe(self.player.run().entry)),

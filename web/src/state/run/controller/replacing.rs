@@ -16,8 +16,9 @@ use crate::state::{LayoutAction, Notice, NoticeAction, RunAction, SidePanel, Too
 use crate::worker::jobs::PlayScenario;
 use crate::worker::messages::Request;
 use crate::worker::pool::{WorkerEvent, WorkerPool};
+use playground_course::address::Mode;
 use playground_engine::entry::OpenError;
-use playground_engine::recipe::Recipe;
+use playground_engine::recipe::{OtherSide, Recipe};
 use playground_engine::script::Aliases;
 use std::rc::Rc;
 use yew::Callback;
@@ -42,17 +43,35 @@ impl Controller {
         }
     }
 
+    /// Opens the run again at its displayed time, with this second side or alone.
+    pub(super) fn compare(&mut self, other_side: Option<Box<OtherSide>>) {
+        let run = self.player.run();
+        let recipe = Recipe { other_side, ..run.session.borrow().recipe() };
+        let has_faults = recipe.commands.iter().any(|(_, command)| command.is_fault());
+        let opened = match run.mode() {
+            // The first request of a live cluster would reach the other system before that system has a leader.
+            Mode::Live { .. } if recipe.systems().count() > 1 && !has_faults => {
+                Run::live(run.entry, &recipe.start())
+            }
+            Mode::Live { time, .. } => {
+                Run::open(&recipe, Some(run.frame.step)).map(|run| run.into_live(time, false))
+            }
+            _ => Run::open(&recipe, Some(run.frame.step)),
+        };
+        self.open(opened);
+    }
+
     pub(super) fn restart(&mut self, seed: u64) {
         let run = self.player.run();
         let recipe = Recipe { seed, ..run.recipe.start() };
         self.open(if run.is_live() { Run::live(run.entry, &recipe) } else { Run::open(&recipe, None) });
     }
 
-    /// Opens a live cluster of the current protocol, with the parameters and node numbers of `settings`.
+    /// Opens a live cluster of the current protocol, with the parameters, node numbers and second side of `settings`.
     pub(super) fn open_live(&mut self, settings: &Recipe) {
         let run = self.player.run();
         let start = if run.is_live() { run.recipe.start() } else { Recipe::of(run.entry.meta) };
-        let recipe = start.with_params_of(settings);
+        let recipe = Recipe { other_side: settings.other_side.clone(), ..start.with_params_of(settings) };
         self.open(Run::live(run.entry, &recipe));
         if !self.is_embedded {
             self.check_storage();

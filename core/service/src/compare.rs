@@ -1,7 +1,7 @@
 //! Finds the first event in which two runs differ.
 
 use crate::{Status, Task};
-use playground_course::side_by_side::{self, Aligner, Alignment, DifferenceKind};
+use playground_course::difference::{self, Aligner, Alignment, DifferenceKind};
 use playground_engine::recipe::Recipe;
 use playground_engine::session::Session;
 use playground_engine::time::Time;
@@ -23,14 +23,13 @@ pub struct FirstDifference {
     sessions: [Session; 2],
     aligner: Aligner,
     /// `None` until the task is finished.
-    result: Option<Result<Alignment, side_by_side::Error>>,
+    result: Option<Result<Alignment, difference::Error>>,
 }
 
 impl FirstDifference {
-    /// Returns the played runs and their alignment, for a front end that shows their steps. Returns `None` if the task is
-    /// unfinished or has failed.
-    pub fn into_aligned_runs(self) -> Option<([Session; 2], Alignment)> {
-        Some((self.sessions, self.result?.ok()?))
+    /// Returns the result with the differing steps. Returns `None` if the task is unfinished or has failed.
+    pub fn into_alignment(self) -> Option<Alignment> {
+        self.result?.ok()
     }
 }
 
@@ -127,7 +126,7 @@ pub struct Difference {
 }
 
 impl Difference {
-    fn of(side_by_side::Difference { events, kind, .. }: &side_by_side::Difference) -> Self {
+    fn of(difference::Difference { events, kind, .. }: &difference::Difference) -> Self {
         let events = [0, 1].map(|side| {
             let (step, effect) = (events[side].as_ref()?, kind.effect(side).map(String::from));
             Some(Event { step: step.step, at: step.at, text: step.title.plain(), effect })
@@ -153,7 +152,7 @@ pub struct Event {
 fn describe(alignment: &Alignment) -> (String, &'static str) {
     let Some(difference) = &alignment.difference else {
         let sentence = match alignment.ends_first {
-            _ if alignment.moments.len() == 1 => "Neither run has taken a step.",
+            _ if !alignment.has_steps => "Neither run has taken a step.",
             None => "The same events happen in both runs, at the same times and with the same effects.",
             Some(_) => "For as long as both runs last, the same events happen at the same times.",
         };
@@ -167,5 +166,5 @@ fn describe(alignment: &Alignment) -> (String, &'static str) {
         DifferenceKind::Time => "The same event happens at different times.",
         DifferenceKind::Effect(_) => "The same event has different effects.",
     };
-    (format!("First difference, at {}.", alignment.moments[difference.moment].at), sentence)
+    (format!("First difference, at {}.", difference.at), sentence)
 }

@@ -1,11 +1,9 @@
-//! Keeps two runs in step, and finds the first event in which they differ.
+//! Finds the first event in which two runs differ.
 //!
 //! An *event* is any step that does more than wait or change the seed. Two events are equal if the same thing happens at the same
 //! simulated time, with the same effect: the same messages are sent, and the node ends in the same state. The rules and guards that
 //! explain an event are not compared, so a twin differs only once its missing check changes something. Neither are delays and
 //! timeouts that an event draws: they differ when the message arrives or the timer fires.
-//!
-//! Up to the first difference the runs move event by event, and after it by simulated time.
 
 mod effects;
 #[cfg(test)]
@@ -16,20 +14,11 @@ use playground_engine::action::Command;
 use playground_engine::entry::OpenError;
 use playground_engine::session::Session;
 use playground_engine::time::Time;
-use playground_engine::view::{Frame, StepView};
+use playground_engine::view::StepView;
 use std::fmt;
 
 /// Maximum length, in steps, of each of the two runs being compared.
 pub const STEPS_MAX: u64 = 100_000;
-
-/// A position in both runs.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Moment {
-    /// The step at which each run stands.
-    pub steps: [u64; 2],
-    /// The simulated time of the later of those steps.
-    pub at: Time,
-}
 
 /// In what way two events differ.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -61,35 +50,25 @@ impl DifferenceKind {
 /// The first event in which two runs differ.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Difference {
-    /// The index of the first moment that includes one of the two events.
-    pub moment: usize,
+    /// The simulated time of the earlier of the two events.
+    pub at: Time,
     /// Each run's next event after those that they share; `None` if a run only waits from there on.
     pub events: [Option<StepView>; 2],
     /// How the two events differ.
     pub kind: DifferenceKind,
 }
 
-/// Two runs in step.
+/// The result of comparing two runs.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Alignment {
-    /// The positions to show, in order. The first is the start of both runs, and the last their end.
-    pub moments: Vec<Moment>,
+    /// Whether either run has taken a step.
+    pub has_steps: bool,
     /// The first difference; `None` if the runs agree for as long as both last.
     pub difference: Option<Difference>,
     /// The simulated time at which each run ends.
     pub end_times: [Time; 2],
     /// The index of the run that ends earlier, if one does.
     pub ends_first: Option<usize>,
-    presets: Presets,
-}
-
-impl Alignment {
-    /// Returns the names of the nodes whose state differs between a frame of each run, or that only one run has.
-    ///
-    /// The frames should have their panels. Timers, clocks, and values that are still as the parameters set them do not count.
-    pub fn differing_nodes(&self, first: &Frame, second: &Frame) -> Vec<String> {
-        self.presets.differing_nodes(first, second)
-    }
 }
 
 /// Why two runs cannot be compared.
@@ -201,42 +180,20 @@ impl Aligner {
             [None, Some(only)] => (only.step.at < sessions[0].now()).then_some(DifferenceKind::Event),
             [None, None] => None,
         };
-        let moment = self.tracks[0].events.len().max(self.tracks[1].events.len());
         let events = seen.map(|event| event.map(|Observed { step, .. }| step));
-        self.difference = kind.map(|kind| Difference { moment, events, kind });
+        let at = events.iter().flatten().map(|event| event.at).min();
+        self.difference = kind.zip(at).map(|(kind, at)| Difference { at, events, kind });
         self.observer = None;
     }
 
     fn alignment(&self, sessions: &[Session; 2]) -> Alignment {
-        let mut moment = Moment { steps: [0, 0], at: Time(0) };
-        let mut moments = vec![moment];
-        let mut events = self.tracks.each_ref().map(|track| track.events.iter().peekable());
-        while let Some(at) = events.iter_mut().filter_map(|events| events.peek().map(|event| event.1)).min() {
-            moment.at = at;
-            for (step, events) in moment.steps.iter_mut().zip(&mut events) {
-                if let Some(event) = events.next_if(|event| event.1 == at) {
-                    *step = event.0;
-                }
-            }
-            moments.push(moment);
-        }
         let end_times = sessions.each_ref().map(|session| session.now());
-        // A wait at the end can still change a verdict.
-        let steps = sessions.each_ref().map(|session| session.present());
-        if moment.steps != steps {
-            moments.push(Moment { steps, at: end_times[0].max(end_times[1]) });
-        }
         // After a difference, the numbers of events say nothing about which run lasts longer.
-        let count = |side: usize| if self.difference.is_none() { self.tracks[side].events.len() } else { 0 };
+        let count = |side: usize| if self.difference.is_none() { self.tracks[side].event_count } else { 0 };
         let ends = [0, 1].map(|side| (end_times[side], count(side)));
         let ends_first = (ends[0] != ends[1]).then_some(usize::from(ends[1] < ends[0]));
-        Alignment {
-            moments,
-            difference: self.difference.clone(),
-            end_times,
-            ends_first,
-            presets: self.presets.clone(),
-        }
+        let has_steps = sessions.iter().any(|session| session.present() > 0);
+        Alignment { has_steps, difference: self.difference.clone(), end_times, ends_first }
     }
 }
 
@@ -244,8 +201,8 @@ impl Aligner {
 struct Track {
     /// The steps that only wait or change the seed, in order.
     silent_steps: Vec<u64>,
-    /// The step and the time of each event so far.
-    events: Vec<(u64, Time)>,
+    /// The number of events so far.
+    event_count: usize,
 }
 
 impl Track {
@@ -254,10 +211,10 @@ impl Track {
         let commands = session.recipe().commands.into_iter();
         let silent_steps =
             commands.filter(|(_, command)| is_silent(command)).map(|(after, _)| after + 1).collect();
-        Self { silent_steps, events: vec![] }
+        Self { silent_steps, event_count: 0 }
     }
 
-    /// Moves the session to its next event and records it. Returns `false` at the end of the run.
+    /// Moves the session to its next event. Returns `false` at the end of the run.
     fn next_event(&mut self, session: &mut Session) -> Result<bool, OpenError> {
         while session.present() < session.length() {
             let step = session.present() + 1;
@@ -265,7 +222,7 @@ impl Track {
                 break;
             }
             if self.silent_steps.binary_search(&step).is_err() {
-                self.events.push((step, session.now()));
+                self.event_count += 1;
                 return Ok(true);
             }
         }

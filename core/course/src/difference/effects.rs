@@ -60,17 +60,6 @@ impl Presets {
         });
         changed.min()
     }
-
-    /// Returns the names of the nodes whose state differs between two frames, or that only one of them has.
-    pub(super) fn differing_nodes(&self, first: &Frame, second: &Frame) -> Vec<String> {
-        let differs = |node: &&NodeFrame| {
-            namesake(node, second).is_none_or(|other| {
-                self.first_change(&node.name, [&state_of(node), &state_of(other)]).is_some()
-            })
-        };
-        let only_in_second = second.nodes.iter().filter(|node| namesake(node, first).is_none());
-        first.nodes.iter().filter(differs).chain(only_in_second).map(|node| node.name.clone()).collect()
-    }
 }
 
 /// Observes the events of two runs.

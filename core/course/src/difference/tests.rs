@@ -6,7 +6,6 @@ use playground_engine::action::Command;
 use playground_engine::id::NodeId;
 use playground_engine::recipe::Recipe;
 use playground_engine::session::Session;
-use playground_engine::view::Lens;
 
 fn raft(length: u64, commands: &[(u64, Command)]) -> Recipe {
     Recipe { length, commands: commands.into(), ..Recipe::new("raft") }
@@ -35,14 +34,12 @@ fn align(first: &Recipe, second: &Recipe) -> Alignment {
 fn a_run_never_differs_from_itself() {
     let alignment = align(&raft(60, &[]), &raft(60, &[]));
     assert_eq!((alignment.difference, alignment.ends_first), (None, None));
-    assert!(alignment.moments.iter().map(|moment| moment.steps).eq((0..=60).map(|step| [step, step])));
 }
 
 #[test]
 fn a_shorter_run_ends_first_without_a_difference() {
     let alignment = align(&raft(60, &[]), &raft(20, &[]));
     assert_eq!((alignment.difference, alignment.ends_first), (None, Some(1)));
-    assert_eq!(alignment.moments.last().unwrap().steps, [60, 20]);
 }
 
 #[test]
@@ -51,30 +48,16 @@ fn waiting_and_reseeding_keep_the_runs_in_step() {
     let silent = [(0, Command::Wait { by_us: 1 }), (1, Command::Reseed(9))];
     let alignment = align(&raft(1, &[]), &raft(3, &silent));
     assert_eq!((alignment.difference, alignment.ends_first), (None, None));
-    assert_eq!(alignment.moments.iter().map(|moment| moment.steps).collect::<Vec<_>>(), [[0, 0], [1, 3]]);
 }
 
 #[test]
-fn a_crash_is_the_first_difference_and_time_aligns_the_rest() {
+fn a_crash_is_the_first_difference() {
     let (plain, crashed) = (raft(80, &[]), raft(80, &[(30, Command::Crash(NodeId(1)))]));
     let alignment = align(&plain, &crashed);
     assert_eq!(align_in_slices([&plain, &crashed], 1).unwrap(), alignment);
     let difference = alignment.difference.as_ref().unwrap();
-    assert_eq!((difference.moment, &difference.kind), (31, &DifferenceKind::Event));
-    assert_eq!(alignment.moments[31].steps[1], 31);
-
-    let mut sessions = begin([&plain, &crashed]);
-    for (index, moment) in alignment.moments.iter().enumerate() {
-        for (session, step) in sessions.iter_mut().zip(moment.steps) {
-            session.seek(step);
-            assert!(session.now() <= moment.at);
-            assert!(step == 80 || session.next_at().unwrap() >= moment.at, "a run lags at moment {index}");
-        }
-        let [first, second] = sessions.each_ref().map(|session| session.frame(&Lens::default()));
-        let differing = alignment.differing_nodes(&first, &second);
-        assert!(index > 30 || differing.is_empty());
-        assert!(index <= 30 || differing.contains(&"n2".to_owned()));
-    }
+    let crash = difference.events[1].as_ref().unwrap();
+    assert_eq!((crash.step, crash.at, &difference.kind), (31, difference.at, &DifferenceKind::Event));
 }
 
 #[test]
@@ -83,7 +66,6 @@ fn the_same_event_at_another_time_is_a_difference() {
     let later = raft(2, &[(0, Command::Wait { by_us: 5 }), (1, crash.clone())]);
     let alignment = align(&raft(1, &[(0, crash)]), &later);
     assert_eq!(alignment.difference.unwrap().kind, DifferenceKind::Time);
-    assert_eq!(alignment.moments[1].steps, [1, 0]);
 }
 
 #[test]
