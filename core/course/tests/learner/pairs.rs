@@ -74,7 +74,13 @@ fn a_second_side_without_a_difference_repeats_each_scenario_exactly() {
             let pair =
                 Pair::new(entry.open(&Recipe { other_side: Some(OtherSide::new(None, "")), ..run }).unwrap());
             let given = |session: &Session| {
-                let commands = session.recipe().commands.into_iter().map(|(_, command)| command);
+                let commands = session.recipe().commands.into_iter().map(|(_, mut command)| {
+                    // A recipe may leave out the last arguments if they are 0.
+                    if let Command::Operate { args, .. } = &mut command {
+                        while args.pop_if(|last| *last == 0).is_some() {}
+                    }
+                    command
+                });
                 Vec::from_iter(commands.filter(|command| !matches!(command, Command::Wait { .. })))
             };
             assert_eq!(given(&pair.second), given(&pair.first), "{}/{}", entry.meta.slug, scenario.id);
