@@ -62,6 +62,8 @@ async function loadPage() {
     keepFile("page", wasm.clone().arrayBuffer());
     const bindings = await importing;
     await bindings.default({ module_or_path: withProgress(wasm) });
+    // The address may have changed during the download.
+    if (!isFrontAddress()) showFront(false);
     bindings.startPage();
     // The page works without a service worker, and the next visit tries again.
     loading.then(storeSite).catch(() => undefined);

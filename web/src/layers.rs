@@ -27,6 +27,7 @@ const COMPONENTS: &[&str] = &[
     "actions",
     "stage",
     "large_cluster",
+    "pair",
     "slide_picture",
     "exercise",
     "prose",

@@ -38,7 +38,7 @@ pub fn unpromised_properties(session: &Session, guarantees: &[Guarantee]) -> Vec
     sentences.collect()
 }
 
-/// Returns the protocol's title followed by the non-default parameters of `run`, such as `Raft with n=3, pre-vote=on`.
+/// Returns the protocol's title followed by the non-default parameters and the round trips of `run`, such as `Raft with n=3, pre-vote=on`.
 pub fn system_title(entry: &Entry, run: &Recipe) -> String {
     let settings = entry.meta.params.iter().filter_map(|spec| {
         let (_, value) =
@@ -46,7 +46,11 @@ pub fn system_title(entry: &Entry, run: &Recipe) -> String {
         Some(format!("{}={}", spec.id, spec.show(*value)))
     });
     let nodes = node_numbers::text_of(&run.node_numbers).map(|list| format!("{}={list}", node_numbers::NAME));
-    match settings.chain(nodes).collect::<Vec<_>>().join(", ") {
+    let round_trips = run.regions.pairs().map(|(one, other)| {
+        let [from, to] = [one, other].map(|region| &run.regions.0[region].name);
+        format!("{from}–{to} round trip {} ms", run.regions.round_trip_ms(one, other))
+    });
+    match settings.chain(nodes).chain(round_trips).collect::<Vec<_>>().join(", ") {
         settings if settings.is_empty() => entry.meta.title.into(),
         settings => format!("{} with {settings}", entry.meta.title),
     }

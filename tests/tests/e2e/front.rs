@@ -155,3 +155,15 @@ fn under_reduced_motion_the_cluster_stands_after_its_write_and_each_link_leads_s
         ready(page)
     });
 }
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn an_address_that_is_typed_during_the_wait_replaces_the_front_page() {
+    Visit::wide().new().run("front-leave", IDLE_PAGE, |page| {
+        let delay = open_recording(page)?;
+        page.eval("location.hash = '#pbft'")?;
+        drop(delay);
+        ready(page)?;
+        until_gone(page, "body[data-front]")
+    });
+}

@@ -5,6 +5,7 @@ use super::stores::STORES;
 use super::titles::{capitalised, describe, twins};
 use playground_engine::entry::Systems as _;
 use playground_engine::param::{ParamGroup, ParamKind, ParamSpec, node_numbers};
+use playground_engine::protocol::Twin;
 use playground_engine::recipe::OtherSide;
 use playground_engine::session::Session;
 use playground_program::Catalogue;
@@ -87,9 +88,12 @@ fn variants(session: &Session) -> Vec<Choice> {
             faulty.iter().map(|spec| spec.setting(spec.default_value())).collect(),
         )];
     }
-    let setting = |(id, value): &(&str, u64)| {
-        meta.params.iter().find(|spec| spec.id == *id).map(|spec| spec.setting(*value))
+    // A variant that needs further settings is offered once the run has them, so that the sides have only one difference.
+    let only_change = |twin: &Twin| {
+        let mut changes = twin.params.iter().filter(|(id, value)| session.params().get(id) != *value);
+        let (id, value) = changes.next().filter(|_| changes.next().is_none())?;
+        let spec = meta.params.iter().find(|spec| spec.id == *id)?;
+        Some(choice(twin.title, vec![spec.setting(*value)]))
     };
-    let twins = meta.twins.iter().filter(|twin| twin.node_numbers.is_empty());
-    twins.map(|twin| choice(twin.title, twin.params.iter().filter_map(setting).collect())).collect()
+    meta.twins.iter().filter(|twin| twin.node_numbers.is_empty()).filter_map(only_change).collect()
 }

@@ -2,10 +2,10 @@
 
 use super::counterparts::Map;
 use crate::arguments::default_arguments;
-use crate::live::nodes::replicas;
+use crate::live::nodes::{Group, replicas};
 use playground_engine::action::Command;
 use playground_engine::id::NodeId;
-use playground_engine::protocol::{AT, ArgSpec, OperationKind, OperationSpec};
+use playground_engine::protocol::{AT, ArgSpec, MainAction, MainEffect, OperationKind, OperationSpec};
 use playground_engine::session::Session;
 use playground_engine::view::{Lens, MemberKind, Status};
 
@@ -63,8 +63,8 @@ fn equivalent(first: &Session, second: &Session, own: &OperationSpec) -> Option<
         .map(|index| index as u8)
 }
 
-/// Returns the counterpart of `node`. If only one of the systems has clients, returns a running node that takes requests, if possible
-/// in the same region.
+/// Returns the counterpart of `node`. If only one of the systems has clients, returns a running node that takes requests: if possible
+/// in the same region, and then one at which the system's own button makes that request.
 fn performer(
     first: &Session,
     second: &Session,
@@ -81,8 +81,16 @@ fn performer(
         kind => frame.nodes.iter().filter(|other| other.kind == kind).collect(),
     };
     let region = first.regions().map(|regions| regions.region_of(node));
+    let is_request =
+        |action: &&MainAction| matches!(action.effect, MainEffect::Request(ids) if ids.contains(&spec.id));
+    let group = second.meta().main_actions.iter().find(is_request).map_or("", |action| action.nodes);
+    let preferred = Group::new(second, &frame, group).running();
     nodes.sort_by_key(|other| {
-        (other.status != Status::Up, second.regions().map(|regions| regions.region_of(other.id)) != region)
+        (
+            other.status != Status::Up,
+            second.regions().map(|regions| regions.region_of(other.id)) != region,
+            preferred.iter().all(|own| own.id != other.id),
+        )
     });
     nodes.first().map(|other| other.id)
 }

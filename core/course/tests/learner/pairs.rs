@@ -169,6 +169,10 @@ fn every_offered_side_opens_with_another_title_and_keeps_its_link_and_its_text()
         let entry = catalogue().find(slug).unwrap();
         let start = live::recipe(entry);
         let offered = choices(catalogue(), &entry.open(&start).unwrap());
+        assert!(
+            offered.variants.iter().all(|own| !own.side.settings.contains(',')),
+            "{slug}: one difference"
+        );
         for choice in [offered.settings, offered.variants, offered.systems].concat() {
             let name = format!("{slug}: {}", choice.label);
             let first = entry.open(&Recipe { other_side: Some(choice.side), ..start.clone() }).unwrap();

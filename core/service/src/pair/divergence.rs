@@ -2,6 +2,7 @@
 //!
 //! The first event that differs comes much earlier, and is usually only another message.
 
+use super::have_same_clients;
 use playground_course::pair::{Follower, titles};
 use playground_course::stops::sentence;
 use playground_engine::measure::PATIENCE_US;
@@ -48,7 +49,12 @@ pub fn divergence(
     follower.follow(first, second, time.max(first.now()));
     let is_same_system = first.meta().slug == second.meta().slug;
     let titles = titles([first, second]);
-    let incidents = [first, second].map(|session| incidents(session, is_same_system));
+    let compares_outages = have_same_clients([first, second]);
+    let incidents = [first, second].map(|session| {
+        let mut all = incidents(session, is_same_system);
+        all.retain(|own| compares_outages || !matches!(own.key, Key::Outage(_)));
+        all
+    });
     let only_on = |side: usize| {
         let is_shared = |own: &Incident| incidents[1 - side].iter().any(|other| other.key == own.key);
         let own = incidents[side].iter().filter(|own| !is_shared(own)).min_by_key(|own| own.at)?;

@@ -37,7 +37,7 @@ pub fn outcomes(sessions: [&Session; 2], follower: &Follower, time: Time) -> [Ou
         let mut remarks = Vec::from_iter(promise.map(String::from));
         remarks.extend(harmless_anomalies(&findings[side], &findings[1 - side]));
         if !has_clients(own) && has_clients(other) {
-            remarks.push("It has no clients, so its latencies lack the way to a server and back.".into());
+            remarks.push("It has no clients that retry, so latencies and outages are not compared.".into());
         }
         if side == 1 {
             remarks.extend(skipped_commands(follower, other.present()));
@@ -86,11 +86,17 @@ fn harmless_anomalies(own: &Findings, other: &Findings) -> Option<String> {
     let only_here = specs
         .filter(|spec| !spec.is_harmful() && other.anomalies.iter().all(|anomaly| anomaly.spec != *spec));
     let titles = Vec::from_iter(only_here.map(|spec| spec.title()));
-    (!titles.is_empty()).then(|| format!("Only here so far: {}.", titles.join(", ")))
+    (!titles.is_empty())
+        .then(|| format!("Only here so far, and not unsafe in itself: {}.", titles.join(", ")))
 }
 
 fn has_clients(session: &Session) -> bool {
     session.members().iter().any(|member| member.kind == MemberKind::Client)
+}
+
+/// Returns whether latencies and outages mean the same on both sides. Without a client, a request has no way to travel and is never repeated.
+fn have_same_clients(sessions: [&Session; 2]) -> bool {
+    has_clients(sessions[0]) == has_clients(sessions[1])
 }
 
 fn skipped_commands(follower: &Follower, step: u64) -> Option<String> {

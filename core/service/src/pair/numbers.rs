@@ -1,5 +1,6 @@
 //! Chooses the few numbers that tell the sides of a pair apart.
 
+use super::have_same_clients;
 use crate::metrics::format_value;
 use playground_engine::measure::Unit;
 use playground_engine::session::Session;
@@ -26,7 +27,7 @@ pub(super) fn differing(sessions: [&Session; 2], time: Time) -> Vec<(String, [St
             .then(|| (own.title.to_owned(), values.map(|value| format_value(own.unit, value))))
     };
     let common = COMMON.iter().filter_map(|id| first.iter().find(|own| own.is_common && own.id == *id));
-    let mut numbers = Vec::from_iter(common.filter_map(measured));
+    let mut numbers = Vec::from_iter(common.filter(|_| have_same_clients(sessions)).filter_map(measured));
     if meta.slug == sessions[1].meta().slug {
         let elections = sessions.map(|session| {
             session

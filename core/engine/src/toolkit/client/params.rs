@@ -40,7 +40,7 @@ pub const READS: ParamSpec = ParamSpec {
 pub const START_MS: ParamSpec = ParamSpec {
     id: "client-start-ms",
     title: "Client start delay",
-    help: "How long a client waits after its start before the client request interval begins. This lets the cluster elect a leader first.",
+    help: "How long a client waits before the client request interval begins, so that a leader is elected first. With 0, it begins at once.",
     kind: ParamKind::Number { min: 0, max: 60_000, default: 0, unit: "ms" },
     group: ParamGroup::Timing,
     bound: None,

@@ -35,7 +35,9 @@ pub(super) fn render(
         <main id="slide" class="present-slide" tabindex="-1" data-place={(!view.is_what_if).then(|| place_name(slide))}>
             <div class="present-words" role="status">
                 if view.is_what_if {
-                    { caption(Some("What if?"), &what_if_sentence(view, run), None) }
+                    { caption(Some(if run.pair.is_some() { "What if? First side" } else { "What if?" }), &what_if_sentence(view, run), None) }
+                } else if let (Content::TurningPoint(sentence), Some(_)) = (&slide.content, &run.pair) {
+                    { caption(Some("First side"), sentence, None) }
                 } else {
                     { slide_text(slide, base, view.deck.language.as_deref()) }
                 }
