@@ -37,7 +37,7 @@ const missingParts = (parts) => Object.keys(parts).filter((name) => !all(parts[n
 
 function* missingPicture(heightMin) {
   const isDrawn = all(".stage, .figures").every((picture) => picture.querySelector("svg"));
-  if (!isDrawn || !isInSight(find(".stage-box"), heightMin)) yield "the picture";
+  if (!isDrawn || !isInSight(find(".stage-box, .pair"), heightMin)) yield "the picture";
 }
 
 function* missingInTask() {
@@ -67,7 +67,7 @@ function* missingInText() {
     window.scrollBy(0, find(".guide-buttons").getBoundingClientRect().bottom - window.innerHeight);
   } else {
     yield* missingParts({ "the main button, as the page opens": ".guide-buttons > .button" });
-    if (!find(".try-it")) find(".stage-box").scrollIntoView();
+    if (!find(".try-it")) find(".stage-box, .pair").scrollIntoView();
   }
   yield* missingParts(LAST_SCREEN);
   if (!find(".try-it")) yield* missingPicture(PICTURE_HEIGHT_MIN);

@@ -57,7 +57,7 @@ function* coveredControls(root) {
 function* strayShapes(root) {
   const isPainted = (paint) => !["none", "rgba(0, 0, 0, 0)"].includes(paint);
   for (const picture of root.querySelectorAll(".stage-svg, .drawing > svg")) {
-    const rooms = [picture, picture.closest(".figures, .stage-box")].map((room) => room.getBoundingClientRect());
+    const rooms = [picture, picture.closest(".figures, .stage-box, .pair-picture")].map((room) => room.getBoundingClientRect());
     for (const shape of picture.querySelectorAll("path, rect, circle, ellipse, line, polygon, polyline")) {
       const [box, { fill, stroke }] = [shape.getBoundingClientRect(), getComputedStyle(shape)];
       if (!isShown(shape) || box.width + box.height === 0 || ![fill, stroke].some(isPainted)) continue;
