@@ -12,7 +12,7 @@ const TASK_SCREEN = {
   "the actions": ".toolbar",
 };
 /** The parts that must be visible together at the end of a page's text. */
-const LAST_SCREEN = { "the question": ".asked", "an option": ".option", "the main button": ".guide-buttons > .button" };
+const LAST_SCREEN = { "the question": "p.asked", "an option": ".option", "the main button": ".guide-buttons > .button" };
 /** How many lines of a longer explanation must be in sight as a page opens. */
 const LINES_MIN = 6;
 /** How much of a taller picture must be in sight, in pixels. */

@@ -46,7 +46,7 @@ function* coveredControls(root) {
     const { x, y, width, height } = (control.querySelector(".node-card") ?? control).getClientRects()[0];
     return control.contains(document.elementFromPoint(x + width / 2, y + height / 2));
   };
-  for (const control of [...root.querySelectorAll(CONTROLS)].filter(isShown)) {
+  for (const control of [...root.querySelectorAll(CONTROLS)].filter((own) => isShown(own) && !own.closest("[inert]"))) {
     if (!isOnTop(control)) window.scrollTo(0, 0);
     if (!isOnTop(control)) control.scrollIntoView({ block: "center" });
     if (!isOnTop(control)) yield `covered: ${control.ariaLabel ?? control.textContent}`;
