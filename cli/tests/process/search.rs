@@ -148,3 +148,10 @@ fn write_skew_is_found_in_a_scenario_before_any_random_run() {
     assert_eq!(found["found"][0]["scenario"], "write-skew");
     assert_eq!(found["found"][0]["operations"], 2);
 }
+
+#[test]
+fn outages_are_not_compared_with_a_side_that_has_no_client_to_retry() {
+    let text = "protocol raft\ncompare with chain\nrun 1 s\ncrash leader\nc1 puts x 1\nrun 2 s\nc1 puts x 2\nrun 1 s";
+    let told = output("compare - --summary", text);
+    assert!(told.contains("outages are not compared") && !told.contains("service"), "{told}");
+}

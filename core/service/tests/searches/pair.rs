@@ -48,10 +48,3 @@ fn a_side_says_which_action_did_not_apply_to_it() {
         "{told}"
     );
 }
-
-#[test]
-fn outages_are_not_compared_with_a_side_that_has_no_client_to_retry() {
-    let text = "protocol raft\ncompare with chain\nrun 1 s\ncrash leader\nc1 puts x 1\nrun 2 s\nc1 puts x 2\nrun 1 s";
-    let told = told(catalogue().parse_script(text).unwrap().play().unwrap().session);
-    assert!(told.contains("outages are not compared") && !told.contains("service"), "{told}");
-}
