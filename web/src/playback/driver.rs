@@ -295,7 +295,7 @@ impl Driver {
         self.simulate(run, None)
     }
 
-    /// Advances both sides of a pair by `elapsed_ms` of wall time. A pair has no guided speed, which would favour one side's story.
+    /// Advances both sides of a pair by `elapsed_ms` of wall time. Playback does not slow down at key steps, since those differ by side.
     fn play_pair(&mut self, run: &mut Run, elapsed_ms: f64, speed: Speed) -> FrameOutcome {
         let wall_us = elapsed_ms * 1_000.0;
         self.now_us = match speed {

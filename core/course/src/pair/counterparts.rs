@@ -15,7 +15,7 @@ use playground_engine::view::{Lens, MemberKind};
 /// For each node of the first side, its counterpart on the second side.
 pub(super) type Map = Vec<Option<NodeId>>;
 
-/// The counterparts, which change as the commands of a pair are translated in order.
+/// Which node of the second side stands for each node of the first. The matching changes as commands are translated.
 pub(super) struct Counterparts {
     current: Map,
     /// Each node's counterpart at its latest fault, which a repair must undo.

@@ -94,7 +94,7 @@ fn has_clients(session: &Session) -> bool {
     session.members().iter().any(|member| member.kind == MemberKind::Client)
 }
 
-/// Returns whether latencies and outages mean the same on both sides. Without a client, a request has no way to travel and is never repeated.
+/// Returns whether latencies and outages mean the same on both sides. Only a client sends a request over the network and retries it.
 fn have_same_clients(sessions: [&Session; 2]) -> bool {
     has_clients(sessions[0]) == has_clients(sessions[1])
 }

@@ -304,7 +304,7 @@ impl Run {
         }
     }
 
-    /// Goes to the last step by `time`. A live cluster or a pair then shows that time.
+    /// Goes to the last step at or before `time`. A live cluster or a pair then shows that time.
     pub fn seek_time(&mut self, time: Time) {
         let step = self.session.borrow_mut().step_at(time);
         self.seek(step);
