@@ -197,7 +197,9 @@ export class Playground extends HTMLElement {
 
   /** @param {Node[]} footer */
   #showPlaceholder(...footer) {
-    this.#placeholder.replaceChildren(...(this.#picture ? [this.#picture] : []), this.#title, ...footer);
+    const exercise = this.#source?.exercise;
+    const text = exercise ? [Object.assign(document.createElement("pre"), { className: "exercise", textContent: exercise })] : [];
+    this.#placeholder.replaceChildren(...(this.#picture ? [this.#picture] : []), this.#title, ...text, ...footer);
     this.#placeholder.hidden = false;
   }
 

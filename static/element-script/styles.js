@@ -31,6 +31,9 @@ sheet.replaceSync(`
   [role="status"] { position: absolute; inset: auto 0 0; }
   @media print {
     .box { max-height: min(460px, 75cqw); }
+    :host([exercise]) .box { max-height: 900px; }
+    .box:has(:not([hidden]) > .exercise) { height: auto !important; max-height: none; }
+    .placeholder:has(.exercise) { position: static; }
     button, [role="status"] { display: none; }
   }
   .title { font-size: 20px; font-weight: 600; line-height: 1.25; }
@@ -38,6 +41,7 @@ sheet.replaceSync(`
   p { margin: 0; min-height: 44px; align-content: center; white-space: pre-wrap; overflow-wrap: anywhere; }
   [role="alert"] { color: light-dark(#bf1722, #ff7168); font-weight: 600; }
   pre { margin: 0; overflow: hidden; }
+  .exercise { white-space: pre-wrap; }
   button {
     position: relative; justify-self: center; min-height: 44px; padding: 0 28px; border: 0; border-radius: 8px; cursor: pointer;
     background: CanvasText; color: Canvas; font: inherit; font-weight: 600;

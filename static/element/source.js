@@ -8,6 +8,7 @@
  * @property {URLSearchParams} [query] Parameters that come with it.
  * @property {string} [text] A run text or a lesson, which is posted to the frame.
  * @property {boolean} [isLesson] Whether `text` is a lesson.
+ * @property {string} [exercise] The text of an exercise, which stands in for its picture until the frame has loaded.
  * @property {string} [address] Where the lesson came from.
  */
 
@@ -21,8 +22,8 @@
   const TEXT_BYTES_MAX = 1024 * 1024;
   const LESSON_BYTES_MAX = 256 * 1024;
   const LESSON_DOWNLOAD_MS = 60_000;
-  /** Matches the start of a `run` or `stage` block after the first line, also in a quotation or with pandoc's attributes. */
-  const LESSON_BLOCK = /\n[ \t>]*(`{3,}|~{3,})[ \t]*(\{([^}\n]*\.)?)?(run|stage)\b/i;
+  /** Matches the start of a `run`, `stage` or `exercise-…` block after the first line, also in a quotation or with pandoc's attributes. */
+  const LESSON_BLOCK = /\n[ \t>]*(`{3,}|~{3,})[ \t]*(\{([^}\n]*\.)?)?(run|stage|exercise-)\b/i;
 
   /**
    * Returns a text without its leading blank lines and the indentation that all its lines share.
@@ -105,7 +106,8 @@
     if (kind !== null) {
       // The format is that of `core/exercise/src/link.rs`.
       const parts = ["exercise", kind || "history", text, "v1", ...(element.hasAttribute("practise") ? ["practise"] : [])];
-      return { fragment: parts.map(encodeURIComponent).join("/") };
+      // Its notes may hold answers.
+      return { fragment: parts.map(encodeURIComponent).join("/"), exercise: text.replace(/(^|[ \t])(#|\/\/).*/gm, "") };
     }
     return { text, isLesson: LESSON_BLOCK.test(text), address: document.baseURI };
   }

@@ -37,12 +37,12 @@ fn a_leader_crashes_under_a_hundred_seeds() {
 }
 
 #[test]
-fn without_a_measure_the_table_has_the_mean_of_each_measure_for_each_client() {
+fn without_a_measure_the_table_has_the_median_latency_for_each_client() {
     let sweep = "raft --set clients=2 --set client-load-ms=200 --seeds 0..4";
     let (table, writes) = (swept(sweep), swept(&format!("{sweep} --measure write-latency-p50")));
     assert_eq!((&table["runs"], &table["groups"]), (&json!(4), &json!(["c1", "c2"])));
     let row = &table["measures"][0];
-    assert_eq!((&row["id"], &row["mean"]), (&writes["measure"], &writes["mean"]));
+    assert_eq!((&row["id"], &row["value"]), (&writes["measure"], &writes["quantiles"]["p50"]));
     assert_eq!(row["by_group"].as_array().unwrap().len(), 2);
 }
 

@@ -10,7 +10,7 @@
 //! | [`slides`] | turns a lesson, a tour or a run into slides |
 //! | [`vote`] | writes the addresses with which phones vote on a lesson's questions |
 //! | [`assignment`] | derives homework from a lesson, and writes and reads the link that sets it |
-//! | [`hand_in`] | writes and reads the link that hands in all tasks of a lesson |
+//! | [`hand_in`] | writes and reads the link that hands in all tasks and questions of a lesson |
 //! | [`homework`] | reads a list of answers, grades them all, and writes the results |
 //! | [`progress`] | merges a student's stored work, and applies it to an edited lesson |
 //! | [`pair`] | repeats a run's commands in a second cluster, and names the two sides |
@@ -26,6 +26,7 @@ pub mod homework;
 pub mod lesson;
 pub mod live;
 pub mod offers;
+mod packing;
 pub mod pair;
 pub mod progress;
 pub mod slides;

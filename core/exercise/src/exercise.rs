@@ -3,7 +3,7 @@
 use crate::diagram::{self, Diagram};
 use crate::given::{self, GivenState};
 use crate::history::{self, Answer, History};
-use crate::{Evidence, ReadError, Row};
+use crate::{Evidence, ReadError, Row, question};
 use serde::{Deserialize, Serialize};
 
 /// What a text is to be read as.
@@ -71,11 +71,12 @@ pub enum Exercise {
 }
 
 impl Exercise {
-    /// Reads a text.
+    /// Reads a text. Its `ask:` lines, which are for a [`Question`](crate::question::Question), are skipped.
     ///
     /// # Errors
     /// The text is in no notation of this kind, is ambiguous, or is too large.
     pub fn read(kind: Kind, text: &str) -> Result<Self, ReadError> {
+        let text = &question::without_ask(text);
         Ok(match kind {
             Kind::History => Self::History(history::read(text)?),
             Kind::Diagram => Self::Diagram(diagram::read(text)?),

@@ -1,7 +1,7 @@
 //! The address of an exercise, which is a stored format.
 //!
 //! `exercise/KIND` names a kind. `exercise/KIND/TEXT/v1` also has a text, percent-encoded. The version stands last, and so reveals
-//! a link that was cut off. A further `/practise` hides the answers.
+//! a link that was cut off. A further `/practise` hides the answers. `exercise/KIND/practise` stands for a random question.
 
 use crate::Kind;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
@@ -42,6 +42,7 @@ impl Link {
         let kind = parts.first().map_or(Ok(Kind::History), |id| Kind::named(id))?;
         let (text, is_practice) = match parts[..] {
             [] | [_] => return Ok(Self::new(kind, None, false)),
+            [_, PRACTICE] => return Ok(Self::new(kind, None, true)),
             [_, text, VERSION] => (text, false),
             [_, text, VERSION, PRACTICE] => (text, true),
             _ => return Err(format!("it is cut off or damaged, since it does not end in “/{VERSION}”")),
@@ -55,8 +56,8 @@ impl Link {
         let mut fragment = format!("exercise/{}", self.kind.id());
         if let Some(text) = &self.text {
             fragment += &format!("/{}/{VERSION}", utf8_percent_encode(text, ENCODED));
-            fragment.extend(self.is_practice.then(|| format!("/{PRACTICE}")));
         }
+        fragment.extend(self.is_practice.then(|| format!("/{PRACTICE}")));
         (fragment.len() <= Self::FRAGMENT_BYTES_MAX).then_some(fragment)
     }
 }

@@ -1,6 +1,6 @@
 //! Writes a run as pictures for slides and print, or as text for other programs. `docs/exports.md` describes the formats.
 //!
-//! The entry points are the tasks [`Export`] and [`ExportSlides`], and [`export_exercise`]. They do no I/O and have their own font,
+//! The entry points are the tasks [`Export`], [`ExportSlides`] and [`ExportSheets`], and [`export_exercise`]. They do no I/O and have their own font,
 //! so the page's worker, `quorum` and the npm package write the same bytes.
 //!
 //! | module | job |
@@ -11,6 +11,8 @@
 //! | `pair` | reads both sides of a pair |
 //! | `series` | gives all sheets one size, and writes them one by one |
 //! | `slides` | lays out the slides of a presentation, and writes them as a PDF |
+//! | `problem_sheets` | lays out a problem sheet and its key for each student |
+//! | `prose` | lays out a lesson's prose and formulas, for slides and problem sheets |
 //! | `paint` | SVG, PNG, PDF and GIF |
 //! | `html` | the tag of an embedded run, and its still picture |
 //! | `text` | Mermaid and ShiViz |
@@ -19,6 +21,8 @@ mod exercise;
 pub mod html;
 mod paint;
 mod pair;
+mod problem_sheets;
+mod prose;
 mod report;
 mod request;
 mod series;
@@ -30,6 +34,7 @@ mod words;
 
 pub use exercise::export_exercise;
 pub use paint::FontFile;
+pub use problem_sheets::{ExportSheets, Paper, SHEETS_MAX, SheetsRequest};
 pub use report::{Error, Exported, Progress, Size};
 pub use request::*;
 pub use slides::ExportSlides;

@@ -12,13 +12,15 @@ pub struct Exported {
     pub steps: Vec<u64>,
     /// The size of every picture; `None` for a text.
     pub size: Option<Size>,
+    /// Whether a web page stands in the place of the PDF that was asked for, because only a browser has the fonts to print it.
+    pub is_web_page: bool,
     /// What the user has to know before using the files, as a clause.
     pub warning: Option<String>,
 }
 
 impl Exported {
     pub(crate) fn text(text: String, warning: Option<String>) -> Self {
-        Self { files: vec![text.into()], steps: vec![], size: None, warning }
+        Self { files: vec![text.into()], steps: vec![], size: None, is_web_page: false, warning }
     }
 }
 

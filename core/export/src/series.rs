@@ -165,6 +165,7 @@ impl Series {
         }
         let warning = words::missing_glyphs(&self.glyphs, words::without_glyphs(options.format));
         Ok(Exported {
+            is_web_page: false,
             files,
             steps: self.steps.clone(),
             size: Some(self.rows.size().scaled(self.scale)),

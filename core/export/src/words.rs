@@ -41,7 +41,11 @@ pub(crate) fn note(findings: &Findings, frame: &Frame) -> Option<String> {
 
 /// Returns the warning about the characters that no font could draw, if there were any.
 pub(crate) fn missing_glyphs(glyphs: &Glyphs, consequence: &str) -> Option<String> {
-    let missing = String::from_iter(glyphs.missing());
+    const LISTED_MAX: usize = 12;
+    let missing = glyphs.missing();
+    let missing = String::from_iter(
+        missing.iter().take(LISTED_MAX).chain((missing.len() > LISTED_MAX).then_some(&'…')),
+    );
     (!missing.is_empty()).then(|| format!("the font lacks “{missing}”, so {consequence}"))
 }
 

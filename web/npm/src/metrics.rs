@@ -18,7 +18,7 @@ use wasm_bindgen::prelude::*;
 #[derive(Default, Deserialize, Tsify)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct MetricsOptions {
-    /// Repeats the whole run under the seeds from 1 to this number, and gives means. By default the run is measured up to its current step.
+    /// Repeats the whole run under the seeds from 1 to this number, and gives medians of the times and means of the rest. By default the run is measured up to its current step.
     #[tsify(optional, type = "number")]
     seeds: Option<Whole<1, 100_000>>,
 }

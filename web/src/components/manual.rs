@@ -30,6 +30,7 @@ pages! {
     COURSE = "course", "Using a lesson";
     LESSONS = "lessons", "Writing lessons";
     HOMEWORK = "homework", "Grading homework";
+    SHEETS = "sheets", "Problem sheets";
     EXERCISES = "exercises", "Notations";
     LABS = "labs", "Labs";
     EMBEDDING = "embedding", "Embedding";

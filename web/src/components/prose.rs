@@ -1,11 +1,10 @@
 //! Draws a lesson's prose as elements. Its text never passes through an HTML parser.
 
-use super::exercise::ExerciseFigure;
+use super::exercise::{ExerciseFigure, LessonQuestion};
 use super::lazy::Lazy;
 use crate::state::{Dispatcher, use_query};
 use playground_course::lesson::{MATH_ATTRIBUTES, MATH_ELEMENTS, Prose, Tag, is_right_to_left};
 use playground_course::slides::option_letter;
-use playground_exercise::Kind;
 use std::rc::Rc;
 use web_sys::Url;
 use yew::prelude::*;
@@ -15,8 +14,10 @@ use yew::virtual_dom::VTag;
 /// without one shows their text instead. `language` is the lesson's.
 pub fn prose_html(prose: &[Prose], base: Option<&str>, language: Option<&str>) -> Html {
     let block = |part: &Prose| {
-        let is_left_to_right =
-            matches!(part, Prose::Element(Tag::CodeBlock | Tag::Math(..) | Tag::Exercise(_), _));
+        let is_left_to_right = matches!(
+            part,
+            Prose::Element(Tag::CodeBlock | Tag::Math(..) | Tag::Exercise(_) | Tag::Question(_), _)
+        );
         let text = if is_left_to_right { String::new() } else { part.plain_text() };
         with_language(part_html(part, base), &text, language)
     };
@@ -61,7 +62,13 @@ fn part_html(part: &Prose, base: Option<&str>) -> Html {
         Tag::Heading(level) => html! { <@{format!("h{}", (*level).clamp(2, 6))}>{ content() }</@> },
         Tag::Quote => html! { <blockquote>{ content() }</blockquote> },
         Tag::CodeBlock => html! { <pre translate="no"><code>{ content() }</code></pre> },
-        Tag::Exercise(kind) => html! { <div><ExerciseBlock kind={*kind} text={part.plain_text()} /></div> },
+        Tag::Exercise(kind) => {
+            let text = AttrValue::from(part.plain_text());
+            html! { <div><ExerciseBlock text={&text}><Lazy<ExerciseFigure> kind={*kind} text={&text} /></ExerciseBlock></div> }
+        }
+        Tag::Question(block) => {
+            html! { <div><ExerciseBlock text={block.text.clone()}><Lazy<LessonQuestion> block={(**block).clone()} /></ExerciseBlock></div> }
+        }
         Tag::List(None) => html! { <ul>{ content() }</ul> },
         Tag::List(Some(first)) => html! { <ol start={first.to_string()}>{ content() }</ol> },
         Tag::Item => html! { <li>{ content() }</li> },
@@ -118,15 +125,15 @@ fn ProseLink(ProseLinkProps { href, children }: &ProseLinkProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct ExerciseBlockProps {
-    kind: Kind,
     text: AttrValue,
+    children: Html,
 }
 
-/// The picture of an exercise. The window of the speaker's notes cannot load parts, and shows the text.
+/// Renders its children, which draw an exercise. The window of the speaker's notes cannot load parts, and shows the text.
 #[component]
-fn ExerciseBlock(ExerciseBlockProps { kind, text }: &ExerciseBlockProps) -> Html {
+fn ExerciseBlock(ExerciseBlockProps { text, children }: &ExerciseBlockProps) -> Html {
     if use_context::<Dispatcher>().is_some() {
-        html! { <Lazy<ExerciseFigure> kind={*kind} {text} /> }
+        children.clone()
     } else {
         html! { <pre translate="no"><code>{ text }</code></pre> }
     }

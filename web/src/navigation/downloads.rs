@@ -60,7 +60,7 @@ impl Downloads {
 
     /// Returns the downloads for the runs of a lesson.
     pub fn of_lesson(lesson: &Lesson) -> Self {
-        lesson.pages.iter().flat_map(|page| page.run.systems()).fold(Self::default(), Self::with_system)
+        lesson.systems().fold(Self::default(), Self::with_system)
     }
 
     /// Returns the downloads for the address with which the page starts. If it names no run, the protocol `default` opens.

@@ -211,10 +211,10 @@ pub fn shared_attack_url(
     hand_in_url(state, task, fragment, name_of).replacen('#', "&shared=1#", 1)
 }
 
-/// Returns the link that hands in all solved tasks.
+/// Returns the link that hands in all solved tasks, and the answers to the questions.
 pub fn answers_url(state: &LessonState) -> String {
     let query = state.origin.address.as_deref().map(homework::query_of);
-    url_with_student(state, query, &state.progress.answers().to_fragment())
+    url_with_student(state, query, &state.progress.answers(&state.lesson).to_fragment())
 }
 
 /// Returns the URL at which the student can resume the lesson, including the active task; `None` unless the lesson is a file on this site.

@@ -149,6 +149,8 @@ pub enum DialogKind {
     LessonEditor,
     /// The form that sets tasks of a lesson as homework.
     Homework,
+    /// The form that prints problem sheets and their keys.
+    Sheets,
     /// The marking view, which grades a list of answers.
     Marking,
     /// The viewer of recordings, which covers the whole page.
@@ -352,7 +354,13 @@ impl DialogKind {
     pub(super) fn keeps_course(self) -> bool {
         matches!(
             self,
-            Self::Help | Self::Search | Self::Catalogue | Self::LessonEditor | Self::Homework | Self::Marking
+            Self::Help
+                | Self::Search
+                | Self::Catalogue
+                | Self::LessonEditor
+                | Self::Homework
+                | Self::Sheets
+                | Self::Marking
         )
     }
 

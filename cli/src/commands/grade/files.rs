@@ -41,6 +41,6 @@ pub(super) fn read_source(path: &Path, input: &mut dyn Read) -> Result<Source> {
 }
 
 /// Reads a file, or `input` for `-`.
-pub(super) fn read_file(path: &Path, input: &mut dyn Read) -> Result<File> {
+pub(in crate::commands) fn read_file(path: &Path, input: &mut dyn Read) -> Result<File> {
     Ok(File { name: path.display().to_string(), bytes: read_up_to(path, input, ARCHIVE_BYTES_MAX)? })
 }

@@ -107,10 +107,10 @@ impl Grade {
             (Some(option), None) if lab.is_none() => {
                 Err(error!("{option} is for a lab, and the lesson has none"))
             }
-            (None, Some(option)) if lab.is_some() && assignment.tasks.is_empty() => {
+            (None, Some(option)) if lab.is_some() && assignment.ids().next().is_none() => {
                 Err(error!("{option} is for tasks, and the lesson has only a lab"))
             }
-            (None, None) if lab.is_some() && !assignment.tasks.is_empty() => Err(error!(
+            (None, None) if lab.is_some() && assignment.ids().next().is_some() => Err(error!(
                 "the lesson has tasks and a lab: give --tasks to grade links, or --lab to grade programs"
             )),
             _ => Ok(lab.filter(|_| for_tasks.is_none())),

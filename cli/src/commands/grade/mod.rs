@@ -7,6 +7,8 @@ mod lab;
 mod lab_report;
 mod report;
 
+pub(super) use files::read_file;
+
 pub(super) use csv::CsvOptions;
 pub(super) use lab::ShardRecord;
 

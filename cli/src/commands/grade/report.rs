@@ -30,7 +30,7 @@ impl Outcome {
                 number_cell(FAINT, answer.line.to_string()),
                 cell(PLAIN, shortened(answer.student.label())),
                 cell(PLAIN, answer.task.as_deref().unwrap_or_default()),
-                cell(style_of(answer.verdict), answer.verdict.name()),
+                cell(style_of(answer.verdict), answer.result_name()),
                 cell(PLAIN, answer.goal_step.map_or(missed.into(), |step| format!("step {step}"))),
                 number_cell(PLAIN, answer.faults.map(|faults| faults.to_string()).unwrap_or_default()),
                 cell(PLAIN, self.results.remarks(answer, str::to_owned).join("; ")),
@@ -44,6 +44,7 @@ impl Outcome {
             self.summarize_points(report);
         }
         self.summarize_tasks(report);
+        self.summarize_missed(report);
         report.paragraph(STRONG, &format!("{}.", self.results.class_heading()));
         if let Some(partial) = self.partial {
             report.paragraph(WARNING, partial.notice());
@@ -80,12 +81,27 @@ impl Outcome {
 
     fn summarize_tasks(&self, report: &mut Report) {
         let rows = self.results.tasks.iter().enumerate().map(|(task, (id, _))| {
-            let counts = TaskStatus::ALL
-                .map(|status| format!("{} {}", self.results.count_students(status, task), status.name()));
+            let counts = TaskStatus::ALL.map(|status| (self.results.count_students(status, task), status));
+            let counts =
+                counts.iter().filter(|(count, status)| *count > 0 || *status != TaskStatus::PartlyRight);
+            let counts = Vec::from_iter(counts.map(|(count, status)| format!("{count} {}", status.name())));
             [cell(PLAIN, id.as_str()), cell(PLAIN, counts.join(", "))]
         });
         report.table(std::iter::once(["task", "students"].map(|text| cell(FAINT, text))).chain(rows));
         report.blank();
+    }
+
+    fn summarize_missed(&self, report: &mut Report) {
+        let missed = self.results.missed_questions();
+        if !missed.is_empty() {
+            let rows = missed.iter().map(|(id, title, percent)| {
+                [cell(PLAIN, *id), number_cell(PLAIN, format!("{percent} %")), cell(PLAIN, *title)]
+            });
+            report.table(
+                std::iter::once(["question", "missed", "title"].map(|text| cell(FAINT, text))).chain(rows),
+            );
+            report.blank();
+        }
     }
 
     /// Returns the numbers of the columns that were used for a purpose.
@@ -99,8 +115,13 @@ impl Outcome {
     }
 
     fn mark_json(&self, mark: &Mark) -> Value {
-        let points: Value =
-            self.results.tasks.iter().zip(&mark.points).map(|((id, _), points)| (id, *points)).collect();
+        let points: Value = self
+            .results
+            .tasks
+            .iter()
+            .zip(&mark.points)
+            .map(|((id, _), points)| (id, json!(points)))
+            .collect();
         let tasks = self.results.tasks.iter().zip(&mark.tasks).map(
             |((id, _), result)| json!({ "id": id, "status": result.status.name(), "answer": result.answer }),
         );
@@ -120,6 +141,7 @@ impl Outcome {
             "id": id,
             "points": points,
             "passed": count(TaskStatus::Passed),
+            "partly_right": count(TaskStatus::PartlyRight),
             "failed": count(TaskStatus::Failed),
             "not_attempted": count(TaskStatus::NotAttempted),
             "not_graded": count(TaskStatus::NotGraded),
@@ -132,7 +154,8 @@ impl Outcome {
         let lines = |group: &Vec<usize>| group.iter().map(|index| answers[*index].line).collect::<Value>();
         let mut json = json!({
             "lesson": self.results.title,
-            "totals": { "answers": totals.answers, "passed": totals.passed, "failed": totals.failed, "identical": totals.identical },
+            "totals": { "answers": totals.answers, "passed": totals.passed, "partly_right": totals.partly_right,
+                "failed": totals.failed, "identical": totals.identical },
             "answers": answers.iter().map(answer_json).collect::<Value>(),
             "identical_groups": groups.iter().map(lines).collect::<Value>(),
             "marks": self.results.marks.iter().map(|mark| self.mark_json(mark)).collect::<Value>(),
@@ -170,7 +193,8 @@ fn answer_json(answer: &Answer) -> Value {
         "line": answer.line,
         "student": answer.student,
         "task": answer.task,
-        "result": answer.verdict.name(),
+        "result": answer.result_name(),
+        "score": answer.score,
         "goal_reached": answer.is_goal_reached,
         "goal_step": answer.goal_step,
         "faults": answer.faults,

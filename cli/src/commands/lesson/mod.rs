@@ -1,7 +1,9 @@
 //! `quorum lesson`.
 
 mod mutants;
+mod printed;
 mod report;
+mod sheets;
 mod slides;
 mod variants;
 
@@ -25,9 +27,10 @@ Examples:
   quorum lesson check --strict lessons/*.md
   quorum lesson check lab.md --mutants
   quorum lesson handout week1.md --output week1-students.md
-  quorum lesson slides week1.md --output week1.pdf";
+  quorum lesson slides week1.md --output week1.pdf
+  quorum lesson sheets exam.md --roster class.csv --output exam.pdf";
 
-/// Check lessons, or write a lesson's slides or its students' copy
+/// Check lessons, or write a lesson's slides, problem sheets or students' copy
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct Lesson {
@@ -39,7 +42,7 @@ pub(crate) struct Lesson {
 enum LessonCommand {
     /// Play each block of some lessons, and report their mistakes
     ///
-    /// Prints the correct option of each prediction and the result of each sample solution. The exit status is 1 if a lesson
+    /// Prints the correct option of each prediction, the size of each question and the result of each sample solution. The exit status is 1 if a lesson
     /// has an error.
     Check(Check),
     /// Print a lesson without its sample solutions, its tasks' hints and the explanation after each task
@@ -54,6 +57,8 @@ enum LessonCommand {
     ///
     /// Each prediction and its answer are on separate pages. The slides include the sample solutions.
     Slides(slides::Slides),
+    /// Write a lesson's questions as a PDF with a sheet for each student, and a second PDF with the keys
+    Sheets(sheets::Sheets),
 }
 
 #[derive(clap::Args)]
@@ -84,6 +89,7 @@ impl Lesson {
         match &self.command {
             LessonCommand::Check(check) => check.run(console),
             LessonCommand::Slides(slides) => slides.run(console),
+            LessonCommand::Sheets(sheets) => sheets.run(console),
             LessonCommand::Handout { file, hints } => {
                 let markdown = read(file, console)?;
                 let checked = lesson::check(catalogue(), &markdown, &mut |_| ());
@@ -135,7 +141,7 @@ impl Check {
     ) -> Result<FileResult> {
         let mut checked = lesson::check(catalogue(), text, &mut |_| ());
         let mut variants = vec![];
-        if checked.lesson.as_ref().is_some_and(lesson::Lesson::is_varied) {
+        if checked.lesson.as_ref().is_some_and(|lesson| lesson.is_varied() && !lesson.is_sheet()) {
             let check = variants::check(text, students, console);
             checked.diagnostics.extend(check.diagnostics());
             variants = check.tasks();

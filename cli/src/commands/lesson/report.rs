@@ -2,7 +2,8 @@
 
 use crate::output::report::{BAD, FAINT, GOOD, PLAIN, Report, WARNING, cell};
 use playground_course::lesson::{
-    Checked, Diagnostic, Lab, Next, Page, ProtectionVerdict, Severity, Task, TaskVariants,
+    Checked, Diagnostic, Lab, Lesson, Next, Page, ProtectionVerdict, QuestionBlock, Severity, Task,
+    TaskVariants,
 };
 use playground_service::lab::mutation::Measurement;
 use playground_service::protection;
@@ -40,7 +41,12 @@ impl FileResult {
             Next::Task(task) => Some((task.line, format!("task {}", task.id), solution_text(task))),
             _ => None,
         });
-        report.table(rows.map(|(line, what, result)| {
+        let questions = self.checked.lesson.iter().flat_map(Lesson::questions);
+        let mut rows = Vec::from_iter(
+            rows.chain(questions.map(|own| (own.line, format!("question {}", own.id), question_text(own)))),
+        );
+        rows.sort();
+        report.table(rows.into_iter().map(|(line, what, result)| {
             [cell(FAINT, format!("line {line}")), cell(PLAIN, what), cell(PLAIN, result)]
         }));
         if let Some(lab) = self.lab().filter(|_| self.passes) {
@@ -95,7 +101,8 @@ impl FileResult {
             "ok": self.passes,
             "title": lesson.map(|lesson| &lesson.title),
             "diagnostics": diagnostics.collect::<Value>(),
-            "pages": lesson.iter().flat_map(|lesson| &lesson.pages).map(page_json).collect::<Value>(),
+            "pages": lesson.iter().filter(|own| !own.is_sheet()).flat_map(|own| &own.pages).map(page_json).collect::<Value>(),
+            "questions": lesson.iter().flat_map(|lesson| lesson.questions()).map(question_json).collect::<Value>(),
         })
     }
 }
@@ -124,6 +131,24 @@ fn solution_text(task: &Task) -> String {
     let Some(solution) = &task.solution else { return "no sample solution".into() };
     let faults = counted(solution.faults.into(), "fault");
     format!("the sample solution reaches the goal at step {} with {faults}", solution.run.length)
+}
+
+/// Returns a question's size, and the answers of a question that is the same for all students.
+fn question_text(block: &QuestionBlock) -> String {
+    let size = format!(
+        "{} for {}",
+        counted(block.part_count as u64, "answer"),
+        counted(block.points.into(), "point")
+    );
+    if block.is_varied() {
+        return format!("{size}, different for each student");
+    }
+    let answers = block.question().parts.into_iter().map(|part| format!("{}: {}", part.title, part.answer));
+    format!("{size}. {}", Vec::from_iter(answers).join("; "))
+}
+
+fn question_json(block: &QuestionBlock) -> Value {
+    json!({ "line": block.line, "id": block.id, "answers": block.part_count, "points": block.points, "varies": block.is_varied() })
 }
 
 fn page_json(page: &Page) -> Value {

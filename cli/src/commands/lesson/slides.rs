@@ -1,14 +1,15 @@
 //! `quorum lesson slides`.
 
+use super::printed;
 use crate::commands::export::{draw, fonts};
 use crate::error::{Result, Status, error};
-use crate::output::{Console, OutputFile};
+use crate::output::Console;
 use crate::protocols::catalogue;
-use playground_course::lesson;
 use playground_course::slides::Deck;
 use playground_export::ExportSlides;
 use playground_service::Task;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
+use std::slice;
 
 #[derive(clap::Args)]
 pub(super) struct Slides {
@@ -21,24 +22,16 @@ pub(super) struct Slides {
 
 impl Slides {
     pub(super) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
-        if self.output == Path::new("-") {
-            return Err(error!("a PDF needs a file: give --output a name, such as slides.pdf"));
-        }
-        let output = OutputFile::new(&self.output, std::slice::from_ref(&self.file))?;
-        let name = self.file.display();
-        let checked = lesson::check(catalogue(), &super::read(&self.file, console)?, &mut |_| ());
-        if let Some(mistake) = checked.first_error() {
-            return Err(error!("{name}, {mistake}"));
-        }
-        let deck = Deck::of_lesson(&checked.lesson.expect("a lesson without errors opens"));
+        let (paths, inputs) = (slice::from_ref(&self.output), slice::from_ref(&self.file));
+        printed::check_paths(paths, inputs)?;
+        let (name, deck) =
+            (self.file.display(), Deck::of_lesson(&printed::read_lesson(&self.file, console)?));
         let mut task = ExportSlides::start(catalogue(), deck).map_err(|why| error!("{name}: {why}"))?;
         task.set_font_finder(fonts::finder());
         if !draw(&mut task, console) {
             return Ok(Status::Interrupted);
         }
-        let exported = task.report().map_err(|why| error!("{name}, {why}"))?;
-        let mismatch = output.save(&exported.files[0], "pdf")?;
-        mismatch.into_iter().chain(exported.warning).for_each(|note| console.note(note));
+        printed::save(task.report().map_err(|why| error!("{name}, {why}"))?, paths, inputs, console)?;
         Ok(Status::Success)
     }
 }

@@ -30,7 +30,7 @@ pub(super) fn print(
         json!({
             "id": row.id,
             "unit": row.unit.name(),
-            "mean": row.value.map(json_number),
+            "value": row.value.map(json_number),
             "by_group": Value::from_iter(row.by_group.iter().map(|value| value.map(json_number))),
             "theory": row.theory.map(json_number),
         })

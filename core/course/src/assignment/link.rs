@@ -1,14 +1,11 @@
 //! The two forms of a homework link. Both are stored formats.
 //!
-//! Version 1 of the fragment is `homework/v1.` and the Markdown as a zlib stream in unpadded base64url.
-//! The stream's checksum reveals damage.
+//! Version 1 of the fragment is `homework/v1.` and the [packed](crate::packing) Markdown.
 
 use super::Selection;
 use crate::lesson::LESSON_BYTES_MAX;
+use crate::packing;
 use crate::wrapping::{JOINED_MARKS_MAX, decoded, ends_address, layers, skip_break, split_payload};
-use base64ct::{Base64UrlUnpadded, Encoding};
-use miniz_oxide::deflate::compress_to_vec_zlib;
-use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 use playground_engine::fingerprint::Fingerprint;
 use std::hash::Hasher;
 
@@ -133,8 +130,7 @@ fn unpack_wrapped(text: &str) -> Result<String, &'static str> {
 /// # Errors
 /// Fails if the fragment would be longer than [`FRAGMENT_CHARS_MAX`].
 pub fn to_fragment(markdown: &str) -> Result<String, String> {
-    let payload = Base64UrlUnpadded::encode_string(&compress_to_vec_zlib(markdown.as_bytes(), 9));
-    let fragment = format!("{FRAGMENT_PREFIX}v{VERSION}.{payload}");
+    let fragment = format!("{FRAGMENT_PREFIX}v{VERSION}.{}", packing::pack(markdown));
     if fragment.len() > FRAGMENT_CHARS_MAX {
         return Err(format!(
             "the homework is too long for a link ({} characters, and the limit is {FRAGMENT_CHARS_MAX}): pick fewer tasks, or shorten their text",
@@ -158,9 +154,7 @@ fn unpack(text: &str) -> Result<String, &'static str> {
     }
     // Mail programs wrap a long link, and treat the punctuation that follows as part of the link.
     let payload: String = payload.trim_end_matches(['.', ',', ')']).split_whitespace().collect();
-    let stream = Base64UrlUnpadded::decode_vec(&payload).map_err(|_| CUT_OFF)?;
-    let bytes = decompress_to_vec_zlib_with_limit(&stream, LESSON_BYTES_MAX).map_err(|_| CUT_OFF)?;
-    String::from_utf8(bytes).map_err(|_| CUT_OFF)
+    packing::unpack(&payload, LESSON_BYTES_MAX).ok_or(CUT_OFF)
 }
 
 /// Returns the value of `?homework-id=` in the answers to homework that a link carries. Submitted links contain

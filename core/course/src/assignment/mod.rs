@@ -27,7 +27,7 @@ const REVISION_MARK: &str = ".r";
 /// The part of a lesson that is set as homework. Displays as the value of `?homework=`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Selection {
-    /// The ids of the tasks; empty for all tasks. A link always lists its tasks.
+    /// The ids of the tasks and questions; empty for all of them. A link always lists them.
     pub tasks: Vec<String>,
     /// Whether the tasks keep their hints.
     pub has_hints: bool,
@@ -36,9 +36,14 @@ pub struct Selection {
 }
 
 impl Selection {
-    /// Selects every task of `lesson`, without hints, for homework that is set today.
+    /// Selects every task and question of `lesson`, without hints, for homework that is set today.
     pub fn all_of(lesson: &Lesson) -> Self {
-        let tasks = lesson.tasks().map(|task| task.id.clone()).collect();
+        let tasks = lesson
+            .tasks()
+            .map(|task| &task.id)
+            .chain(lesson.questions().map(|own| &own.id))
+            .cloned()
+            .collect();
         Self { tasks, has_hints: false, revision: lesson.has_corrected_system.then_some(REVISION) }
     }
 

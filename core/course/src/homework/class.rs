@@ -4,7 +4,7 @@ use super::held::{self, GradeColumns};
 use super::input::listed;
 use super::list::{Gradebook, Submission, by_student};
 use super::read::{programs, read_files};
-use super::{Input, Mark, Results, Student};
+use super::{Input, Mark, Points, Results, Student};
 use crate::lesson::Lab;
 use serde::{Deserialize, Serialize};
 
@@ -112,13 +112,15 @@ impl Class {
     ) -> Results {
         let held = self.grade_columns.reader(title);
         let marks = Vec::from_iter(self.members.iter().map(|own| {
-            let mut mark = Mark::of_points(&own.student, &own.record, points(own));
+            let earned = points(own).into_iter().map(|points| points.map(Points::from));
+            let mut mark = Mark::of_points(&own.student, &own.record, earned.collect());
             mark.hold(held(&own.cells, own.has_extension), matches!(own.handed_in, HandedIn::Program { .. }));
             mark
         }));
         Results {
             title: title.into(),
             tasks: stages.into(),
+            questions: vec![],
             notes: [self.notes.clone(), held::warnings(&marks, title)].concat(),
             marks,
             answers: vec![],

@@ -95,7 +95,7 @@ fn of_link(row: &Submission, is_contested: bool) -> VariantId {
         Some(id) if is_contested => Err(format!(
             "several students handed in links with the id {id}, and the list does not show whose id it is"
         )),
-        None if row.links.iter().any(|link| link.run().is_some()) => Err("the link has no student id".into()),
+        None if row.links.iter().any(Link::is_work) => Err("the link has no student id".into()),
         id => Ok(id.cloned()),
     }
 }

@@ -7,7 +7,7 @@ use super::ROW_LINKS_MAX;
 use super::label::label;
 use super::origin::Origin;
 use crate::assignment::Selection;
-use crate::hand_in;
+use crate::hand_in::{self, Reply};
 use crate::lesson::StudentId;
 use crate::wrapping::{
     JOINED_MARKS_MAX, decoded, is_payload, layers, skip_break, split_payload, text_values,
@@ -59,6 +59,11 @@ impl Link {
         }
     }
 
+    /// Returns whether the link holds a student's work: a run, or a reply to a question.
+    pub(super) fn is_work(&self) -> bool {
+        matches!(self.target, Target::Run(_) | Target::Reply(_))
+    }
+
     pub(super) fn run(&self) -> Option<&Recipe> {
         match &self.target {
             Target::Run(run) => Some(run),
@@ -67,9 +72,10 @@ impl Link {
     }
 }
 
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(super) enum Target {
     Run(Recipe),
+    Reply(Reply),
     /// A protocol's or a scenario's address, such as `raft/figure-8`.
     Scenario(String),
     /// The link for all tasks of a student who has solved none.
@@ -157,7 +163,7 @@ fn missing_answers(links: &[Link], count: usize) -> Option<Target> {
     if count == 0 {
         return Some(Target::NoAnswers);
     }
-    let found = distinct(links).iter().filter_map(Link::run).count();
+    let found = distinct(links).iter().filter(|link| link.is_work()).count();
     (found < count)
         .then(|| Target::Damaged { text: hand_in::PREFIX.into(), error: hand_in::miscounted(found, count) })
 }
@@ -186,10 +192,14 @@ pub(super) fn distinct<'a>(links: impl IntoIterator<Item = &'a Link>) -> Vec<Lin
         }
     }
     // The text of a link in HTML is often a shortened copy of its address.
-    if distinct.iter().all(|link| link.run().is_some()) {
+    if distinct.iter().all(Link::is_work) {
         return distinct;
     }
-    let whole: Vec<String> = distinct.iter().filter_map(Link::run).map(Recipe::to_link).collect();
+    let whole = Vec::from_iter(distinct.iter().filter_map(|link| match &link.target {
+        Target::Run(run) => Some(run.to_link()),
+        Target::Reply(reply) => Some(reply.to_link()),
+        _ => None,
+    }));
     distinct.retain(|link| match &link.target {
         Target::Damaged { text, .. } => !whole.iter().any(|own| own.starts_with(text)),
         _ => true,
@@ -244,7 +254,7 @@ fn read_run(text: &str, before: &str) -> Option<Target> {
     let (first, mut rest) = split_payload(&text[VERSION.len()..]);
     let mut link = format!("{VERSION}{first}");
     let error = match decode(&link, JOINED_CHARS_MAX) {
-        Ok(recipe) => return Some(Target::Run(recipe)),
+        Ok(target) => return Some(target),
         Err(error) => error,
     };
     for _ in 1..PIECES_MAX {
@@ -254,8 +264,8 @@ fn read_run(text: &str, before: &str) -> Option<Target> {
         }
         link += piece;
         rest = after;
-        if let Ok(recipe) = decode(&link, JOINED_MARKS_MAX) {
-            return Some(Target::Run(recipe));
+        if let Ok(target) = decode(&link, JOINED_MARKS_MAX) {
+            return Some(target);
         }
     }
     is_run_start(before, first)
@@ -273,13 +283,13 @@ fn ends_in_word(text: &str) -> bool {
 }
 
 /// Decodes a link, dropping up to `extra_max` trailing characters if necessary.
-fn decode(link: &str, extra_max: usize) -> Result<Recipe, LinkError> {
-    Recipe::from_link(link).or_else(|error| {
-        (0..link.len())
-            .rev()
-            .take(extra_max)
-            .find_map(|end| Recipe::from_link(&link[..end]).ok())
-            .ok_or(error)
+fn decode(link: &str, extra_max: usize) -> Result<Target, LinkError> {
+    let exactly = |link: &str| {
+        Reply::from_link(link)
+            .map_or_else(|| Recipe::from_link(link).map(Target::Run), |reply| Ok(Target::Reply(reply)))
+    };
+    exactly(link).or_else(|error| {
+        (0..link.len()).rev().take(extra_max).find_map(|end| exactly(&link[..end]).ok()).ok_or(error)
     })
 }
 

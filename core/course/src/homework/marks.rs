@@ -5,7 +5,8 @@
 use super::held::Held;
 use super::input::all_listed;
 use super::list::{Gradebook, Platform, Student};
-use super::output::{or_empty, write_csv};
+use super::output::write_csv;
+use super::points::Points;
 use super::results::{Mark, Results};
 
 /// A file that a platform imports.
@@ -30,7 +31,7 @@ impl Results {
     pub fn totals_csv(&self) -> String {
         let mut header = Vec::from(["Student", "ID", "Email"].map(String::from));
         header.extend(
-            self.tasks.iter().map(|(id, _)| format!("Task {id}")).chain(["Total".into(), "Out of".into()]),
+            self.tasks.iter().map(|(id, _)| self.name_of(id)).chain(["Total".into(), "Out of".into()]),
         );
         let remarks = |mark: &Mark| {
             let flagged = mark.remarks.iter().map(String::as_str).filter(|_| mark.is_flagged);
@@ -40,10 +41,10 @@ impl Results {
         header.extend(has_remarks.then(|| "Remarks".into()));
         let rows = self.marks.iter().map(|mark| {
             let Student { name, id, email } = mark.student.clone();
-            let points = mark.points.iter().copied().chain([mark.total(), Some(self.points_max())]);
+            let points = mark.points.iter().copied().chain([mark.total(), Some(self.points_max().into())]);
             [name, id, email]
                 .into_iter()
-                .chain(points.map(or_empty))
+                .chain(points.map(|points| self.points_cell(points)))
                 .chain(has_remarks.then(|| remarks(mark)))
                 .collect()
         });
@@ -74,6 +75,7 @@ impl Results {
                 )
             }
         };
+        let maximum = Points { hundredths: maximum_hundredths };
         let [mut left_out, mut replaced, mut absent] = [vec![], vec![], vec![]];
         // The results' own warnings name the students whose entries stay.
         for mark in self.marks.iter().filter(|mark| !mark.is_kept && mark.held != Some(Held::Excused)) {
@@ -82,7 +84,7 @@ impl Results {
                 left_out.push(name.to_owned());
                 continue;
             };
-            let grade = scaled(total, points_max, maximum_hundredths);
+            let grade = maximum.share(total.hundredths, Points::from(points_max).hundredths).to_string();
             match &mark.held {
                 Some(Held::Grade(old)) if old.replace(',', ".").parse::<f64>() != grade.parse() => {
                     replaced.push(format!("{name} ({old} becomes {grade})"));
@@ -96,7 +98,7 @@ impl Results {
             }
             rows.push([&mark.record[..], &[grade]].concat());
         }
-        let (name, maximum) = (platform.name(), scaled(1, 1, maximum_hundredths));
+        let name = platform.name();
         let mut notes = vec![format!("The marks for {name} are out of {maximum}.")];
         if self.marks.iter().any(|mark| mark.has_work && mark.held == Some(Held::Unknown)) {
             notes.push(format!(
@@ -118,11 +120,4 @@ impl Results {
         notes.extend(filled.map(|(opening, names)| format!("{opening}: {}.", all_listed(names))));
         Some(Import { platform, csv: write_csv(rows, b','), notes })
     }
-}
-
-/// Returns the share `points / points_max` of a maximum, rounded to two decimals.
-fn scaled(points: u32, points_max: u32, maximum_hundredths: u64) -> String {
-    let points_max = u64::from(points_max.max(1));
-    let hundredths = (u64::from(points) * maximum_hundredths + points_max / 2) / points_max;
-    format!("{}.{:02}", hundredths / 100, hundredths % 100).trim_end_matches(".00").into()
 }

@@ -45,6 +45,8 @@ mod origin;
 mod output;
 mod overview;
 mod plan;
+mod points;
+mod questions;
 mod read;
 mod results;
 mod review;
@@ -60,6 +62,8 @@ pub use marks::Import;
 pub use output::write_csv;
 pub use overview::{TaskResult, TaskStatus};
 pub use plan::{Assignment, Plan, Replayer};
+pub use points::Points;
+pub use read::read_students;
 pub use results::{Answer, Mark, Results, Subject, Totals, Verdict};
 
 /// Maximum size of a list of answers, in bytes.

@@ -88,8 +88,8 @@ impl<'a> LessonNames<'a> {
 /// Returns whether the address of `link` states homework other than `assignment`, whose id is `homework_id`.
 pub(super) fn has_other_homework(link: &Link, assignment: &Assignment, homework_id: &str) -> bool {
     let has_same_tasks = |selection: &Selection| {
-        selection.tasks.len() == assignment.tasks.len()
-            && assignment.tasks.iter().all(|task| selection.tasks.contains(&task.id))
+        selection.tasks.len() == assignment.ids().count()
+            && assignment.ids().all(|id| selection.tasks.contains(id))
     };
     match &link.origin.selection {
         Some(selection) => !(assignment.is_homework && has_same_tasks(selection)),

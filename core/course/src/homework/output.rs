@@ -1,6 +1,7 @@
 //! Writes results as CSV for a spreadsheet.
 
 use super::label::is_directional;
+use super::points::Points;
 use super::results::{Answer, Results};
 use csv::{Terminator, WriterBuilder};
 
@@ -42,6 +43,11 @@ impl Results {
         format!("\u{feff}{}", write_csv(rows, if self.has_semicolons { b';' } else { b',' }))
     }
 
+    /// Writes points for a spreadsheet. One that expects semicolons between cells expects a decimal comma.
+    pub(super) fn points_cell(&self, points: Option<Points>) -> String {
+        or_empty(points).replace('.', if self.has_semicolons { "," } else { "." })
+    }
+
     fn cells(&self, answer: &Answer, link_prefix: &str) -> [String; HEADER.len()] {
         let yes_no = |fact: Option<bool>| or_empty(fact.map(|is_so| if is_so { "yes" } else { "no" }));
         [
@@ -50,7 +56,7 @@ impl Results {
             answer.student.id.clone(),
             answer.student.email.clone(),
             or_empty(answer.task.as_ref()),
-            answer.verdict.name().into(),
+            answer.result_name().into(),
             yes_no(answer.is_goal_reached),
             or_empty(answer.goal_step),
             or_empty(answer.faults),
@@ -78,7 +84,7 @@ pub fn write_csv(rows: Vec<Vec<String>>, delimiter: u8) -> String {
     String::from_utf8_lossy(&writer.into_inner().unwrap_or_default()).into_owned()
 }
 
-pub(super) fn or_empty(value: Option<impl ToString>) -> String {
+fn or_empty(value: Option<impl ToString>) -> String {
     value.map(|value| value.to_string()).unwrap_or_default()
 }
 

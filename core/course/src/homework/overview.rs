@@ -1,8 +1,9 @@
 //! The class at a glance: how each student did in each task, and the totals of each task.
 
-use super::output::or_empty;
+use super::points::Points;
 use super::results::{Answer, Mark, Results, Subject, Verdict};
 use serde::{Deserialize, Serialize};
+use std::cmp::Reverse;
 
 /// How a student did in a task. The variants are ordered from worst to best, and the best answer counts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -11,6 +12,8 @@ pub enum TaskStatus {
     NotAttempted,
     /// Every answer to the task fails, or a damaged link may have lost the answer.
     Failed,
+    /// Some answers to a question are right.
+    PartlyRight,
     /// An answer could not be checked, and no answer passes.
     NotGraded,
     /// An answer passes.
@@ -19,24 +22,17 @@ pub enum TaskStatus {
 
 impl TaskStatus {
     /// All statuses, in the order in which totals list them.
-    pub const ALL: [Self; 4] = [Self::Passed, Self::Failed, Self::NotAttempted, Self::NotGraded];
+    pub const ALL: [Self; 5] =
+        [Self::Passed, Self::PartlyRight, Self::Failed, Self::NotAttempted, Self::NotGraded];
 
-    /// Returns `passed`, `failed`, `not attempted` or `not graded`.
+    /// Returns `passed`, `partly right`, `failed`, `not attempted` or `not graded`.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Passed => "passed",
+            Self::PartlyRight => "partly right",
             Self::Failed => "failed",
             Self::NotAttempted => "not attempted",
             Self::NotGraded => "not graded",
-        }
-    }
-
-    /// Returns the points that the status earns in a task worth `points_max`.
-    pub(super) fn points(self, points_max: u32) -> Option<u32> {
-        match self {
-            Self::Passed => Some(points_max),
-            Self::Failed | Self::NotAttempted => Some(0),
-            Self::NotGraded => None,
         }
     }
 
@@ -45,6 +41,7 @@ impl TaskStatus {
         let is_for_task = answer.task.as_deref() == Some(id);
         match answer.verdict {
             Verdict::Pass => is_for_task.then_some(Self::Passed),
+            Verdict::Fail if answer.is_partly_right() => is_for_task.then_some(Self::PartlyRight),
             Verdict::Fail => (is_for_task && answer.subject == Subject::Task).then_some(Self::Failed),
             Verdict::NotGraded => (is_for_task || answer.task.is_none()).then_some(Self::NotGraded),
         }
@@ -63,13 +60,25 @@ pub struct TaskResult {
 impl TaskResult {
     /// Returns the best result in the task `id` among the `answers` at `indices`. Of equally good answers, the last counts.
     pub(super) fn best(id: &str, answers: &[Answer], indices: &[usize]) -> Self {
+        let results =
+            indices.iter().filter_map(|index| Some((TaskStatus::of(&answers[*index], id)?, *index)));
         let best =
-            indices.iter().filter_map(|index| Some((TaskStatus::of(&answers[*index], id)?, *index))).max();
+            results.max_by_key(|(status, index)| (*status, answers[*index].score.map(|score| score.right)));
         let lost = indices.iter().find(|index| answers[**index].subject == Subject::Lost);
         let best = best.or(lost.map(|index| (TaskStatus::Failed, *index)));
         Self {
             status: best.map_or(TaskStatus::NotAttempted, |(status, _)| status),
             answer: best.map(|(_, index)| index),
+        }
+    }
+
+    /// Returns what the result earns in a task that is worth `points_max`; `None` if the task is not graded.
+    pub(super) fn points(self, answers: &[Answer], points_max: u32) -> Option<Points> {
+        match (self.status, self.answer.and_then(|index| answers[index].score)) {
+            (TaskStatus::NotGraded, _) => None,
+            (_, Some(score)) => Some(Points::of_score(points_max, score)),
+            (TaskStatus::Passed, None) => Some(points_max.into()),
+            _ => Some(Points::default()),
         }
     }
 }
@@ -92,8 +101,39 @@ impl Results {
         self.marks.iter().filter(|mark| mark.has(status, task)).count()
     }
 
-    /// Returns a heading such as `96 of 120 students passed every task`.
+    /// Returns what headings call the task or question with this id: `Task 1`, or `Question q1`.
+    pub fn name_of(&self, id: &str) -> String {
+        format!("{} {id}", if self.questions.iter().any(|(own, _)| own == id) { "Question" } else { "Task" })
+    }
+
+    /// Returns each question's id and title with the percentage of its answers that were wrong or missing, the highest first.
+    /// Only the students count who handed in work and were graded.
+    pub fn missed_questions(&self) -> Vec<(&str, &str, u64)> {
+        let first = self.tasks.len() - self.questions.len();
+        let missed = (first..).zip(&self.questions).filter_map(|(task, (id, title))| {
+            let results = self.marks.iter().filter(|mark| mark.has_work).map(|mark| mark.tasks[task]);
+            let percentages = Vec::from_iter(results.filter_map(|result| result.points(&self.answers, 100)));
+            let count = Some(percentages.len() as u64).filter(|count| *count > 0)?;
+            let right = percentages.into_iter().sum::<Points>().share(1, 100 * count);
+            Some((id.as_str(), title.as_str(), 100 - right.hundredths))
+        });
+        let mut missed = Vec::from_iter(missed);
+        missed.sort_by_key(|(.., percent)| Reverse(*percent));
+        missed
+    }
+
+    /// Returns a heading such as `96 of 120 students passed every task`, or the mean of a class that answered questions.
     pub fn class_heading(&self) -> String {
+        let totals = Vec::from_iter(self.marks.iter().filter(|mark| mark.has_work).filter_map(Mark::total));
+        if !self.questions.is_empty() && !totals.is_empty() {
+            let (count, mean) =
+                (totals.len(), totals.iter().copied().sum::<Points>().share(1, totals.len() as u64));
+            return format!(
+                "{count} of {} handed in graded work, with a mean of {mean} of {} points",
+                self.marks.len(),
+                self.points_max()
+            );
+        }
         let has_passed = |mark: &&Mark| mark.tasks.iter().all(|result| result.status == TaskStatus::Passed);
         let passed = self.marks.iter().filter(has_passed).count();
         let noun = if self.marks.len() == 1 { "student" } else { "students" };
@@ -125,7 +165,7 @@ impl Results {
     pub fn class_csv(&self, link_prefix: &str) -> String {
         let mut header = Vec::from(["Student", "ID", "Email", "Total", "Out of"].map(String::from));
         for (id, _) in &self.tasks {
-            header.extend([format!("Task {id}"), format!("Reason {id}"), format!("Link {id}")]);
+            header.extend([self.name_of(id), format!("Reason {id}"), format!("Link {id}")]);
         }
         header.push("Remarks".into());
         let mut rows = vec![header];
@@ -135,7 +175,7 @@ impl Results {
                 student.name,
                 student.id,
                 student.email,
-                or_empty(mark.total()),
+                self.points_cell(mark.total()),
                 self.points_max().to_string(),
             ];
             for result in &mark.tasks {

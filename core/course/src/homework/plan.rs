@@ -6,11 +6,12 @@
 use super::input::{Input, Refusal};
 use super::links::Link;
 use super::list::AnswerList;
+use super::questions::Key;
 use super::results::Results;
 use super::{ids, origin, read, verdicts};
 use crate::lesson::{
-    Diagnostic, GoalStatus, Grade, Grader, Lesson, PublicSolutions, StudentId, TASK_STEPS_MAX, Task,
-    check_for,
+    Diagnostic, GoalStatus, Grade, Grader, Lesson, PublicSolutions, QuestionBlock, StudentId, TASK_STEPS_MAX,
+    Task, check_for,
 };
 use playground_engine::recipe::Recipe;
 use playground_program::Catalogue;
@@ -32,6 +33,8 @@ pub struct Assignment {
     pub title: String,
     /// Its tasks, in the example variant.
     pub tasks: Vec<Task>,
+    /// Its questions, in the example variant.
+    pub questions: Vec<QuestionBlock>,
     /// Its text, from which each student's variant is built.
     pub markdown: String,
     /// The lesson's warnings that affect grading: [`Lesson::unplayed`], [`Lesson::vacuous_goals`] and [`Task::ungraded`].
@@ -40,16 +43,17 @@ pub struct Assignment {
     pub is_homework: bool,
     /// The Markdown of the lesson that the tasks come from, if students can read its sample solutions.
     pub public_lesson: Option<String>,
-    /// The id of the only task to grade.
+    /// The id of the only task or question to grade.
     pub selected: Option<String>,
 }
 
 impl Assignment {
-    /// Creates the assignment of all tasks of a lesson, which was checked from `markdown`.
+    /// Creates the assignment of all tasks and questions of a lesson, which was checked from `markdown`.
     pub fn new(lesson: &Lesson, markdown: &str) -> Self {
         Self {
             title: lesson.title.clone(),
             tasks: lesson.tasks().cloned().collect(),
+            questions: lesson.questions().cloned().collect(),
             markdown: markdown.into(),
             warnings: lesson
                 .unplayed
@@ -61,6 +65,37 @@ impl Assignment {
             is_homework: lesson.is_homework,
             public_lesson: None,
             selected: None,
+        }
+    }
+
+    /// Returns the ids of the tasks, and then those of the questions.
+    pub fn ids(&self) -> impl Iterator<Item = &String> {
+        self.tasks.iter().map(|task| &task.id).chain(self.questions.iter().map(|question| &question.id))
+    }
+
+    fn is_selected(&self, id: &str) -> bool {
+        self.selected.as_deref().is_none_or(|selected| selected == id)
+    }
+
+    /// Returns the tasks that are graded, with their indices.
+    pub(super) fn graded_tasks(&self) -> impl Iterator<Item = (usize, &Task)> {
+        self.tasks.iter().enumerate().filter(|(_, task)| self.is_selected(&task.id))
+    }
+
+    pub(super) fn graded_questions(&self) -> impl Iterator<Item = &QuestionBlock> {
+        self.questions.iter().filter(|question| self.is_selected(&question.id))
+    }
+
+    /// Returns the index of the task that is graded, if nothing else is. Fails if nothing at all is graded.
+    fn only_task(&self) -> Result<Option<usize>, String> {
+        match (&Vec::from_iter(self.graded_tasks())[..], self.graded_questions().next(), &self.selected) {
+            ([], None, Some(id)) if self.ids().next().is_some() => {
+                let ids = Vec::from_iter(self.ids().map(String::as_str));
+                Err(format!("the lesson has no task “{id}”: wanted one of {}", ids.join(", ")))
+            }
+            ([], None, _) => Err("the lesson has no task and no question to grade".into()),
+            ([(only, _)], None, _) => Ok(Some(*only)),
+            _ => Ok(None),
         }
     }
 
@@ -78,6 +113,8 @@ pub struct Plan {
     public_solutions: Option<PublicSolutions>,
     /// The index of the only task that is graded, if there is only one.
     pub(super) only_task: Option<usize>,
+    /// The graded questions, in the example variant.
+    pub(super) keys: Vec<Key>,
     pub(super) list: AnswerList,
     /// For each submission, its jobs, or why it cannot be graded.
     pub(super) work: Vec<Result<Work, String>>,
@@ -95,10 +132,16 @@ pub(super) struct Work {
     pub(super) replays: Vec<Option<usize>>,
 }
 
-/// One student's tasks.
+/// One student's tasks and questions.
 pub(super) struct Variant {
     pub(super) student: StudentId,
-    pub(super) tasks: OnceLock<Result<Vec<Task>, String>>,
+    pub(super) content: OnceLock<Result<Content, String>>,
+}
+
+pub(super) struct Content {
+    pub(super) tasks: Vec<Task>,
+    /// The graded questions.
+    pub(super) keys: Vec<Key>,
 }
 
 pub(super) struct Replay {
@@ -133,14 +176,12 @@ impl Plan {
     /// A file cannot be read, the user must choose between ambiguous columns, the selected task does not exist, a protocol is
     /// not in the catalogue, or the class answered a homework link and the assignment is a plain lesson.
     pub fn new(catalogue: Catalogue, assignment: Assignment, input: &Input) -> Result<Self, Refusal> {
-        let tasks = &assignment.tasks;
-        let only_task = select(tasks, assignment.selected.as_deref())?;
-        for task in tasks {
+        let only_task = assignment.only_task()?;
+        for task in &assignment.tasks {
             catalogue.entry_of(&task.start).map_err(|error| error.to_string())?;
         }
-        let mut graded =
-            tasks.iter().enumerate().filter(|(index, _)| only_task.is_none_or(|only| only == *index));
-        let is_varied = graded.any(|(_, task)| task.is_varied);
+        let is_varied = assignment.graded_tasks().any(|(_, task)| task.is_varied)
+            || assignment.graded_questions().any(QuestionBlock::is_varied);
         let uses_link_ids = (assignment.is_homework || is_varied) && input.id_column.is_none();
         let mut list = read::read(&catalogue.protocol_names(), input, uses_link_ids)?;
         list.notes.extend(assignment.warnings.iter().map(|why| format!("In the lesson's {why}.")));
@@ -150,6 +191,7 @@ impl Plan {
         let mut plan = Self {
             catalogue,
             public_solutions: assignment.public_lesson.as_deref().and_then(PublicSolutions::read),
+            keys: assignment.graded_questions().map(Key::new).collect(),
             assignment,
             only_task,
             list,
@@ -178,17 +220,19 @@ impl Plan {
     fn add_jobs(&mut self, ids: Vec<ids::VariantId>) {
         let (mut variants, mut replays) = (HashMap::new(), HashMap::new());
         let (steps_max, mut postponed) = (SUBMISSION_STEPS_MAX * self.assignment.tasks.len() as u64, vec![]);
+        let has_tasks = self.assignment.graded_tasks().next().is_some();
         for (submission, id) in self.list.submissions.iter().zip(ids) {
             let (first, mut steps) = (self.replays.len(), 0);
             let work = id.map(|id| {
                 let variant = id.map(|student| {
                     *variants.entry(student.clone()).or_insert_with(|| {
-                        self.variants.push(Variant { student, tasks: OnceLock::new() });
+                        self.variants.push(Variant { student, content: OnceLock::new() });
                         self.variants.len() - 1
                     })
                 });
                 let own = submission.links.iter().map(|link| {
-                    let (run, named_task) = (link.run()?, named_task(&self.assignment.tasks, link));
+                    let (run, named_task) =
+                        (link.run().filter(|_| has_tasks)?, named_task(&self.assignment.tasks, link));
                     steps = Some(steps + run.length.min(TASK_STEPS_MAX)).filter(|sum| *sum <= steps_max)?;
                     Some(*replays.entry((variant, run, named_task)).or_insert_with(|| {
                         self.replays.push(Replay {
@@ -210,15 +254,6 @@ impl Plan {
         self.order.append(&mut postponed);
     }
 
-    /// Returns the tasks that are graded, with their indices.
-    pub(super) fn graded_tasks(&self) -> impl Iterator<Item = (usize, &Task)> {
-        self.assignment
-            .tasks
-            .iter()
-            .enumerate()
-            .filter(|(index, _)| self.only_task.is_none_or(|only| only == *index))
-    }
-
     /// Returns the number of jobs.
     pub fn job_count(&self) -> usize {
         self.variants.len() + self.replays.len()
@@ -232,8 +267,8 @@ impl Plan {
         let replay = index.checked_sub(self.variants.len()).map(|index| &self.replays[self.order[index]]);
         let variant = replay.map_or(Some(index), |replay| replay.variant);
         let tasks = variant.map_or(Ok(&self.assignment.tasks), |index| {
-            let Variant { student, tasks } = &self.variants[index];
-            tasks.get_or_init(|| self.build_variant(student)).as_ref()
+            let Variant { student, content } = &self.variants[index];
+            content.get_or_init(|| self.build_variant(student)).as_ref().map(|content| &content.tasks)
         });
         let (Some(replay), Ok(tasks)) = (replay, tasks) else { return };
         replay.has_begun.store(true, Relaxed);
@@ -258,7 +293,15 @@ impl Plan {
         self.results()
     }
 
-    fn build_variant(&self, student: &StudentId) -> Result<Vec<Task>, String> {
+    fn build_variant(&self, student: &StudentId) -> Result<Content, String> {
+        let keys =
+            self.assignment.graded_questions().map(|question| Key::new(&question.for_student(student)));
+        let has_varied_task = self.assignment.graded_tasks().any(|(_, task)| task.is_varied);
+        let tasks = if has_varied_task { self.play_variant(student)? } else { self.assignment.tasks.clone() };
+        Ok(Content { tasks, keys: keys.collect() })
+    }
+
+    fn play_variant(&self, student: &StudentId) -> Result<Vec<Task>, String> {
         let checked = check_for(self.catalogue, &self.assignment.markdown, Some(student), &mut |_| ());
         let tasks = checked.lesson.as_ref().map(|lesson| lesson.tasks().cloned().collect::<Vec<_>>());
         tasks.filter(|tasks| tasks.len() == self.assignment.tasks.len()).ok_or_else(|| {
@@ -294,17 +337,6 @@ impl Plan {
         }
         grade
     }
-}
-
-fn select(tasks: &[Task], selected: Option<&str>) -> Result<Option<usize>, String> {
-    if tasks.is_empty() {
-        return Err("the lesson has no task, and only tasks are graded".into());
-    }
-    let Some(id) = selected else { return Ok((tasks.len() == 1).then_some(0)) };
-    tasks.iter().position(|task| task.id == id).map(Some).ok_or_else(|| {
-        let ids: Vec<_> = tasks.iter().map(|task| task.id.as_str()).collect();
-        format!("the lesson has no task “{id}”: wanted one of {}", ids.join(", "))
-    })
 }
 
 /// Returns the index of the task that a link's address names.

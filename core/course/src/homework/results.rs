@@ -4,6 +4,8 @@ use super::held::Held;
 use super::input::Choice;
 use super::list::{Gradebook, Student, Submission};
 use super::overview::{TaskResult, TaskStatus};
+use super::points::Points;
+use playground_exercise::question::Score;
 use serde::{Deserialize, Serialize};
 
 /// Maximum number of other students to list when reporting an identical answer, since a whole class may have the same one.
@@ -14,8 +16,10 @@ const NAMES_MAX: usize = 5;
 pub struct Results {
     /// The title of the lesson.
     pub title: String,
-    /// The id and the points of each graded task.
+    /// The id and the points of each graded task, and then of each graded question.
     pub tasks: Vec<(String, u32)>,
+    /// The id and the title of each graded question.
+    pub questions: Vec<(String, String)>,
     /// The points of each student.
     pub marks: Vec<Mark>,
     /// The answers, in the order of the file. Each student's row has one for each task that it answers, and at least one.
@@ -47,6 +51,8 @@ pub struct Answer {
     pub subject: Subject,
     /// Whether the answer passes.
     pub verdict: Verdict,
+    /// For a question, how many of its answers are right.
+    pub score: Option<Score>,
     /// Whether the run reaches the goal, even if it breaks the task's rules.
     pub is_goal_reached: Option<bool>,
     /// The first step at which the goal holds.
@@ -67,6 +73,18 @@ pub struct Answer {
     pub is_sample_solution: bool,
     /// The fragment that opens the run at the goal, or else at its end. It is encoded from the recipe, not copied from the list.
     pub link: Option<String>,
+}
+
+impl Answer {
+    /// Returns whether some answers to a question are right, but not all.
+    pub fn is_partly_right(&self) -> bool {
+        self.score.is_some_and(|score| (1..score.total).contains(&score.right))
+    }
+
+    /// Returns the name of the verdict, or `partly right`.
+    pub fn result_name(&self) -> &'static str {
+        if self.is_partly_right() { TaskStatus::PartlyRight.name() } else { self.verdict.name() }
+    }
 }
 
 /// What an answer is about.
@@ -117,7 +135,7 @@ pub struct Mark {
     pub student: Student,
     /// The points for each task in [`Results::tasks`], in the same order; `None` for a task that was not graded, and if the
     /// student's grade [is kept](Mark::is_kept).
-    pub points: Vec<Option<u32>>,
+    pub points: Vec<Option<Points>>,
     /// The result in each task, in the same order; empty for a lab.
     pub tasks: Vec<TaskResult>,
     /// Clauses about the student's links that the teacher should check, such as a link to another lesson.
@@ -162,14 +180,14 @@ impl Mark {
             }
         }
         let Submission { student, record, has_id_of_link, .. } = submission;
-        let points = results.iter().zip(tasks).map(|(result, (_, points))| result.status.points(*points));
+        let points = results.iter().zip(tasks).map(|(result, (_, points))| result.points(answers, *points));
         let mark = Self::of_points(student, record, points.collect());
         let has_id_of_link = *has_id_of_link && !student.id.is_empty() && student.label() != student.id;
         Self { tasks: results, remarks, has_id_of_link, ..mark }
     }
 
     /// Creates a mark without results for single tasks.
-    pub(super) fn of_points(student: &Student, record: &[String], points: Vec<Option<u32>>) -> Self {
+    pub(super) fn of_points(student: &Student, record: &[String], points: Vec<Option<Points>>) -> Self {
         Self {
             student: student.clone(),
             points,
@@ -185,7 +203,7 @@ impl Mark {
     }
 
     /// Returns the sum of the points; `None` if a task was not graded, or the student's grade is kept.
-    pub fn total(&self) -> Option<u32> {
+    pub fn total(&self) -> Option<Points> {
         self.points.iter().copied().sum()
     }
 }
@@ -197,7 +215,9 @@ pub struct Totals {
     pub answers: usize,
     /// Number of answers that passed.
     pub passed: usize,
-    /// Number of answers that failed.
+    /// Number of answers to questions that are partly right.
+    pub partly_right: usize,
+    /// Number of other answers that failed.
     pub failed: usize,
     /// Number of answers that were not graded.
     pub not_graded: usize,
@@ -209,10 +229,12 @@ impl Results {
     /// Counts the answers.
     pub fn totals(&self) -> Totals {
         let count = |verdict| self.answers.iter().filter(|answer| answer.verdict == verdict).count();
+        let partly_right = self.answers.iter().filter(|answer| answer.is_partly_right()).count();
         Totals {
             answers: self.answers.len(),
             passed: count(Verdict::Pass),
-            failed: count(Verdict::Fail),
+            partly_right,
+            failed: count(Verdict::Fail) - partly_right,
             not_graded: count(Verdict::NotGraded),
             identical: self.groups.iter().map(Vec::len).sum(),
         }

@@ -120,7 +120,7 @@ fn has_ungraded_work(rows: &[&Submission], mark: &Mark) -> bool {
     let has_unread = rows.iter().any(|row| row.has_unread_work);
     let mut links = rows.iter().flat_map(|row| &row.links).peekable();
     let has_links = links.peek().is_some();
-    if links.any(|link| link.run().is_some()) {
+    if links.any(Link::is_work) {
         has(TaskStatus::NotGraded) || has_unread && has(TaskStatus::NotAttempted)
     } else {
         has_links || has_unread || rows.iter().any(|row| row.is_submitted)

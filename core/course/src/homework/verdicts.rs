@@ -6,6 +6,7 @@ use super::links::{Link, Target};
 use super::list::{Submission, by_student};
 use super::origin::{LessonNames, Stray};
 use super::plan::{Plan, Work, named_task};
+use super::questions::Key;
 use super::results::{Answer, Mark, Results, Subject, Verdict};
 use super::review::review;
 use crate::lesson::{GoalStatus, Grade, Problem, StudentId, Task};
@@ -17,6 +18,8 @@ use std::sync::atomic::Ordering::Relaxed;
 /// Why a student who has copied the address bar is not graded. The solved tasks are still in that student's browser.
 const HOMEWORK_LINK: &str =
     "this is the link to the homework, which holds no answers: ask for the link from “Copy link to hand in”";
+
+const NOTHING_GRADED: &str = "the link answers nothing that is being graded";
 
 /// How good a candidate for a student's answer a link is, from worst to best.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -77,7 +80,9 @@ pub(super) fn results(plan: &Plan) -> Results {
         .zip(&plan.work)
         .map(|(own, work)| answers_of(plan, &names, own, work))
         .collect();
-    let tasks: Vec<_> = plan.graded_tasks().map(|(_, task)| (task.id.clone(), task.points)).collect();
+    let questions = Vec::from_iter(plan.assignment.graded_questions());
+    let tasks = plan.assignment.graded_tasks().map(|(_, task)| (task.id.clone(), task.points));
+    let tasks = Vec::from_iter(tasks.chain(questions.iter().map(|own| (own.id.clone(), own.points))));
     for (mark, indices) in students.iter().enumerate() {
         for index in indices {
             rows[*index].iter_mut().for_each(|(answer, _)| answer.mark = mark);
@@ -98,7 +103,7 @@ pub(super) fn results(plan: &Plan) -> Results {
     for ((rows, mark), indices) in students.iter().zip(&mut marks).zip(&answers_by_student) {
         let first = &list.submissions[rows[0]];
         let mut links = rows.iter().flat_map(|row| &list.submissions[*row].links);
-        mark.hold(held(&first.fields, first.has_extension), links.any(|link| link.run().is_some()));
+        mark.hold(held(&first.fields, first.has_extension), links.any(Link::is_work));
         indices.iter().for_each(|index| answers[*index].notes.extend(mark.held_remark()));
     }
     warnings.extend(held::warnings(&marks, &plan.assignment.title));
@@ -113,6 +118,7 @@ pub(super) fn results(plan: &Plan) -> Results {
     Results {
         title: plan.assignment.title.clone(),
         tasks,
+        questions: questions.iter().map(|own| (own.id.clone(), own.title.clone())).collect(),
         marks,
         answers,
         groups,
@@ -146,35 +152,41 @@ fn answers_of<'a>(
     submission: &'a Submission,
     work: &'a Result<Work, String>,
 ) -> Vec<(Answer, Option<Likeness<'a>>)> {
-    let mut row = Row { plan, submission, tasks: &plan.assignment.tasks, student: None };
+    let mut row = Row { plan, submission, tasks: &plan.assignment.tasks, keys: &plan.keys, student: None };
     let work = match work {
         Ok(work) => work,
         Err(why) => return vec![(row.not_graded(plan.only_task, Some(why.clone())), None)],
     };
     if let Some(variant) = work.variant.map(|index| &plan.variants[index]) {
-        match variant.tasks.get() {
-            Some(Ok(tasks)) => (row.tasks, row.student) = (tasks, Some(&variant.student)),
+        match variant.content.get() {
+            Some(Ok(content)) => {
+                (row.tasks, row.keys, row.student) = (&content.tasks, &content.keys, Some(&variant.student))
+            }
             unbuilt => {
-                return vec![(row.not_graded(plan.only_task, unbuilt.cloned().and_then(Result::err)), None)];
+                let why = unbuilt.and_then(|content| content.as_ref().err()).cloned();
+                return vec![(row.not_graded(plan.only_task, why), None)];
             }
         }
     }
     row.answers(&row.attempts(work, names))
 }
 
-/// A submission with the tasks of its student.
+/// A submission with the tasks and questions of its student.
 struct Row<'a> {
     plan: &'a Plan,
     submission: &'a Submission,
     tasks: &'a [Task],
+    keys: &'a [Key],
     student: Option<&'a StudentId>,
 }
 
 impl<'a> Row<'a> {
-    /// Returns the links that are answers, sorted by task.
+    /// Returns the links that are answers to tasks or hold no work, sorted by task.
     fn attempts(&self, work: &Work, names: &LessonNames<'_>) -> Vec<Attempt<'a>> {
         let (plan, mut attempts) = (self.plan, Vec::<Attempt<'a>>::new());
-        for (link, replay) in self.submission.links.iter().zip(&work.replays) {
+        let has_tasks = plan.assignment.graded_tasks().next().is_some();
+        let links = self.submission.links.iter().zip(&work.replays);
+        for (link, replay) in links.filter(|(link, _)| !link.is_work() || has_tasks && link.run().is_some()) {
             let outcome = replay.and_then(|index| plan.replays[index].outcome.get());
             let stray =
                 outcome.filter(|outcome| !outcome.is_continued).and_then(|_| names.stray(link, self.tasks));
@@ -249,20 +261,37 @@ impl<'a> Row<'a> {
             }
             answers.push((answer, self.likeness(best)));
         }
-        for (task, _) in
-            self.plan.graded_tasks().filter(|(task, _)| attempts.iter().all(|own| own.task != Some(*task)))
+        let has_only_homework_link = self.submission.has_homework_link && self.submission.links.is_empty();
+        let doubt =
+            self.submission.doubt.clone().or_else(|| has_only_homework_link.then(|| HOMEWORK_LINK.into()));
+        for (task, _) in self
+            .plan
+            .assignment
+            .graded_tasks()
+            .filter(|(task, _)| attempts.iter().all(|own| own.task != Some(*task)))
         {
-            let doubt =
-                self.submission.doubt.clone().or_else(|| self.reason_not_to_fail(task)).or_else(|| {
-                    (self.submission.has_homework_link && attempts.is_empty()).then(|| HOMEWORK_LINK.into())
-                });
-            answers.extend(doubt.map(|doubt| (self.not_graded(Some(task), Some(doubt)), None)));
+            let why = doubt.clone().or_else(|| self.reason_not_to_fail(task));
+            answers.extend(why.map(|why| (self.not_graded(Some(task), Some(why)), None)));
+        }
+        for key in self.keys {
+            let blank = Answer { task: Some(key.id.clone()), ..self.blank(None) };
+            let marked = key.mark(&self.submission.links, self.student, &blank);
+            let unread =
+                doubt.clone().map(|why| Answer { verdict: Verdict::NotGraded, problems: vec![why], ..blank });
+            answers.extend(marked.or(unread).map(|answer| (answer, None)));
         }
         if answers.is_empty() {
             answers.push((
                 Answer {
                     subject: Subject::Nothing,
-                    problems: vec![self.submission.absence.into()],
+                    problems: vec![
+                        if self.submission.links.is_empty() {
+                            self.submission.absence
+                        } else {
+                            NOTHING_GRADED
+                        }
+                        .into(),
+                    ],
                     ..self.blank(self.plan.only_task)
                 },
                 None,
@@ -279,7 +308,7 @@ impl<'a> Row<'a> {
                     .problems
                     .push(format!("#{address} is a scenario's address, not the student's own run"));
             }
-            (Target::NoAnswers, _) => {
+            (Target::NoAnswers | Target::Reply(_), _) => {
                 answer.subject = Subject::Nothing;
                 answer.problems.push("the link holds no solved task".into());
             }

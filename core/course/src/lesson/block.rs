@@ -14,7 +14,7 @@ pub(super) struct Block {
     /// The position of the opening fence.
     pub(super) position: Position,
     /// The text between the fences, with the `>` of enclosing block quotes replaced by spaces.
-    /// In JavaScript blocks, that indentation is removed instead.
+    /// In JavaScript blocks and questions, that indentation is removed instead.
     pub(super) text: String,
 }
 

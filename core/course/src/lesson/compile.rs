@@ -1,18 +1,20 @@
 //! Plays the blocks of a lesson in order, and collects its pages and its mistakes.
 
 use super::block::Block;
-use super::diagnostic::{Diagnostic, Position, Severity};
+use super::diagnostic::{Diagnostic, Position, Severity, quoted};
 use super::document::{self, Braced, Document};
 use super::fence::BlockKind;
 use super::fields::Fields;
 use super::prose::{Prose, Tag};
+use super::question::{self, QuestionBlock};
 use super::run::LessonRun;
 use super::slide::{self, PageSlide, SlideSource};
 use super::variant::Variant;
-use super::{Checked, Lesson, Next, Page, StudentId, Task, lab};
+use super::{Checked, Lesson, NO_SYSTEM, Next, Page, StudentId, Task, lab};
 use crate::slides::TurningPoint;
 use playground_engine::internal::revisions::{self, UNSTATED};
 use playground_engine::recipe::Recipe;
+use playground_exercise::Kind;
 use playground_program::Catalogue;
 
 /// How far [`check`] has come.
@@ -87,6 +89,8 @@ pub(super) fn compile(
     let catalogue = if is_homework { catalogue.in_revision(revision) } else { catalogue };
     let mut compiler = Compiler {
         is_homework,
+        title: String::new(),
+        question_ids: vec![],
         catalogue,
         student: student.cloned(),
         failed_solution,
@@ -101,6 +105,7 @@ pub(super) fn compile(
     };
     let title = take_title(&mut blocks, source.front_matter.plain_title())
         .map_err(|error| compiler.diagnostics.push(error));
+    compiler.title = title.clone().unwrap_or_default();
     let lab = lab::read(&mut blocks, &last_prose, &mut compiler.diagnostics);
     let total = blocks.len();
     for (done, block) in blocks.into_iter().enumerate() {
@@ -136,19 +141,27 @@ pub(super) fn compile(
     Checked { lesson, diagnostics }
 }
 
-/// Checks that a lesson begins with a run, and returns its title: the first heading, which is removed, or else `declared`.
+/// Checks that a lesson begins with a run, a question or a lab, and returns its title: the first heading, which is removed, or else `declared`.
 pub(super) fn take_title(blocks: &mut [Block], declared: Option<String>) -> Result<String, Diagnostic> {
-    let Some(first) =
-        blocks.iter_mut().find(|own| !matches!(own.kind, BlockKind::Spec | BlockKind::Solution))
-    else {
-        return Err(Position::START
-            .error("a lesson needs a “run” block: a line “```run”, a run text, and a line “```”"));
-    };
-    if first.kind != BlockKind::Run && !first.kind.is_of_lab() {
+    let is_shown = |block: &Block| !matches!(block.kind, BlockKind::Spec | BlockKind::Solution);
+    let has_question = blocks.iter().any(|block| block.kind.is_question());
+    let may_begin = |block: &Block| block.kind == BlockKind::Run || block.kind.is_of_lab() && !has_question;
+    if let Some(first) =
+        blocks.iter().find(|own| is_shown(own) && !own.kind.is_question()).filter(|own| !may_begin(own))
+    {
         return Err(first.position.error("a “run” block must come before this one"));
     }
-    let is_title =
-        |part: &Prose| matches!(part, Prose::Element(Tag::Heading(_), content) if !content.is_empty());
+    let Some(first) = blocks.iter_mut().find(|own| is_shown(own)) else {
+        return Err(Position::START.error(
+            "a lesson needs a “run” block: a line “```run”, a run text, and a line “```”. For a problem sheet, add a line “ask: …” to each exercise",
+        ));
+    };
+    // The first heading of a sheet with a declared title may be that of its first question.
+    let sheet_title = declared.as_ref().filter(|_| first.kind.is_question());
+    let is_title = |part: &Prose| {
+        matches!(part, Prose::Element(Tag::Heading(_), content) if !content.is_empty())
+            && sheet_title.is_none_or(|title| *title == part.plain_text())
+    };
     let index = first.prose.iter().position(is_title);
     for slide in &mut first.slides {
         let shifted = |own: usize| own - usize::from(index.is_some_and(|title| title < own));
@@ -160,6 +173,10 @@ pub(super) fn take_title(blocks: &mut [Block], declared: Option<String>) -> Resu
 
 struct Compiler {
     is_homework: bool,
+    /// The lesson's title, as its author wrote it.
+    title: String,
+    /// The ids of the questions so far.
+    question_ids: Vec<String>,
     catalogue: Catalogue,
     student: Option<StudentId>,
     failed_solution: Severity,
@@ -180,6 +197,13 @@ struct Compiler {
 
 impl Compiler {
     fn add(&mut self, mut block: Block) {
+        if let BlockKind::Question(kind) = block.kind {
+            match self.read_question(&block, kind) {
+                Ok(question) => block.prose.push(Prose::Element(Tag::Question(Box::new(question)), vec![])),
+                Err(error) => self.diagnostics.push(error),
+            }
+            return self.add_prose(block.prose, block.slides);
+        }
         self.add_prose(std::mem::take(&mut block.prose), std::mem::take(&mut block.slides));
         if let Err(error) = self.read(&mut block).and_then(|fields| self.play(&block, &fields)) {
             self.diagnostics.push(error);
@@ -194,6 +218,18 @@ impl Compiler {
             let text = format!("The lesson has a mistake in {warning}.");
             self.prose.push(Prose::Element(Tag::Quote, vec![Prose::Text(text)]));
         }
+    }
+
+    fn read_question(&mut self, block: &Block, kind: Kind) -> Result<QuestionBlock, Diagnostic> {
+        let id = question::read_id(block, self.question_ids.len() + 1)?;
+        let is_taken = self.question_ids.contains(&id)
+            || self.pages.iter().filter_map(Page::task).any(|task| task.id == id);
+        self.question_ids.push(id.clone());
+        if is_taken {
+            return Err(block.position.error(format!("another task or question has the id {}", quoted(&id))));
+        }
+        let question = QuestionBlock::read(block, kind, id, &block.prose, &self.title)?;
+        Ok(self.student.as_ref().map(|student| question.for_student(student)).unwrap_or(question))
     }
 
     fn add_prose(&mut self, prose: Vec<Prose>, slides: Vec<SlideSource>) {
@@ -227,14 +263,14 @@ impl Compiler {
                 run.predict(block, fields, &mut self.diagnostics)?.map_or(Next::Play, Next::Predict)
             }
             BlockKind::Task => {
-                let ids = self.pages.iter().filter_map(|page| match &page.next {
-                    Next::Task(task) => Some(task.id.as_str()),
-                    _ => None,
-                });
+                let ids =
+                    Vec::from_iter(self.pages.iter().filter_map(Page::task).map(|task| task.id.as_str()));
                 let is_varied = self.variant.is_varied();
                 let failed_solution = if is_varied { self.failed_solution } else { Severity::Error };
-                let task =
-                    run.task(block, fields, &Vec::from_iter(ids), failed_solution, &mut self.diagnostics)?;
+                let task = run.task(block, fields, &ids, failed_solution, &mut self.diagnostics)?;
+                if self.question_ids.contains(&task.id) {
+                    return Err(block.position.error(format!("a question has the id {}", quoted(&task.id))));
+                }
                 // Only the example variant is checked for vacuous goals, not each student's variant.
                 if self.student.is_none() && task.ungraded.is_none() {
                     self.vacuous_goals.extend(run.vacuous_goal(&task, fields.required("goal")?));
@@ -266,6 +302,8 @@ impl Compiler {
     fn end_page(&mut self, next: Next) {
         if let Some(run) = &self.run {
             self.push_page(run.recipe(), next);
+        } else if !self.question_ids.is_empty() {
+            self.push_page(Recipe::new(NO_SYSTEM), next);
         }
     }
 

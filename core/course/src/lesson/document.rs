@@ -14,6 +14,7 @@ use super::block::Block;
 use super::diagnostic::{Diagnostic, Position, WARNINGS_MAX};
 use super::fence::{BlockKind, is_fence, language_of};
 use super::prose::{Prose, ProseBuilder, ProseProblem};
+use super::question::is_question;
 use super::slide::SlideSource;
 use super::source::{Source, has_lab, is_closing_fence, slide_options, unmarked};
 use super::{BLOCKS_MAX, LESSON_BYTES_MAX, SLIDES_MAX};
@@ -134,7 +135,7 @@ impl Reader<'_> {
                     self.add_prose(Event::DisplayMath(String::from_iter(content).into()), range.start)?
                 }
                 _ => match language.strip_prefix("exercise-").and_then(|id| Kind::named(id).ok()) {
-                    Some(kind) => self.add_exercise(kind, &String::from_iter(content), range.start),
+                    Some(kind) => self.add_exercise(kind, &String::from_iter(content), range)?,
                     None => self.add_prose(event, range.start)?,
                 },
             }
@@ -186,7 +187,11 @@ impl Reader<'_> {
         }
         let quotes = self.source.line_before(range.start).matches('>').count();
         let typed = &self.source.text[range];
-        let text = if kind.is_code() { fenced_code(typed, content) } else { fenced_text(typed, quotes) };
+        let text = if kind.is_code() || kind.is_question() {
+            fenced_code(typed, content)
+        } else {
+            fenced_text(typed, quotes)
+        };
         let text = text.ok_or_else(|| {
             position.error("this block is not closed: end it with a line of three backticks")
         })?;
@@ -197,10 +202,17 @@ impl Reader<'_> {
         Ok(())
     }
 
-    fn add_exercise(&mut self, kind: Kind, text: &str, offset: usize) {
+    fn add_exercise(&mut self, kind: Kind, text: &str, range: Range<usize>) -> Result<(), Diagnostic> {
+        let position = self.source.position(range.start);
+        if is_question(text) && self.prose.is_in_list() {
+            return Err(position.error("a question cannot stand inside a list: remove its indentation"));
+        } else if is_question(text) {
+            return self.add_block(BlockKind::Question(kind), range, text);
+        }
         let error = self.prose.push_exercise(kind, text).err().filter(|_| self.warnings.len() < WARNINGS_MAX);
         let why = error.map(|error| format!("this exercise is shown as code: in its {error}"));
-        self.warnings.extend(why.map(|why| self.source.position(offset).warning(why)));
+        self.warnings.extend(why.map(|why| position.warning(why)));
+        Ok(())
     }
 
     fn add_prose(&mut self, event: Event<'_>, offset: usize) -> Result<(), Diagnostic> {
@@ -228,7 +240,7 @@ fn fenced_text(block: &str, quotes: usize) -> Option<String> {
     Some(unmarked(&lines.concat()))
 }
 
-/// Returns a block's JavaScript if the block is closed. It may hold shorter fences, but none of a lab.
+/// Returns a block's JavaScript or exercise if the block is closed. It may hold shorter fences, but none of a lab.
 fn fenced_code(block: &str, content: &str) -> Option<String> {
     let fence = &block[..block.find(|letter| letter != '`' && letter != '~')?];
     let opens_block = |line: &str| {

@@ -1,5 +1,7 @@
 //! Recognises the fence of a code block, and the kind of lesson block that it opens.
 
+use playground_exercise::Kind;
+
 /// The kind of a fenced lesson block, such as `run` or `task`, as given by the info string of its opening fence.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum BlockKind {
@@ -7,6 +9,8 @@ pub(super) enum BlockKind {
     Stop,
     Predict,
     Task,
+    /// An exercise that asks for its answers. Its lines decide that, and not its fence.
+    Question(Kind),
     // The blocks of a lab. All but the last hold JavaScript.
     Starter,
     Spec,
@@ -39,6 +43,10 @@ impl BlockKind {
 
     pub(super) fn is_code(self) -> bool {
         matches!(self, Self::Starter | Self::Spec | Self::Solution)
+    }
+
+    pub(super) fn is_question(self) -> bool {
+        matches!(self, Self::Question(_))
     }
 
     pub(super) fn is_of_lab(self) -> bool {

@@ -108,7 +108,7 @@ impl Fields {
 const fn keys_of(kind: BlockKind) -> &'static [&'static str] {
     match kind {
         BlockKind::Run => &["scenario", "link", "expect", "vary", "homework-vary", "answers"],
-        BlockKind::Starter | BlockKind::Spec | BlockKind::Solution => &[],
+        BlockKind::Starter | BlockKind::Spec | BlockKind::Solution | BlockKind::Question(_) => &[],
         BlockKind::Stage => &[
             "title",
             "points",

@@ -109,14 +109,14 @@ struct Writer<'a> {
 
 impl Writer<'_> {
     fn write(&mut self, blocks: &[Block]) -> Result<(), Diagnostic> {
-        let (source, mut blocks, mut addresses) = (self.source, blocks.iter(), vec![]);
+        let (source, mut blocks, mut addresses) = (self.source, blocks.iter().peekable(), vec![]);
         let has_lab = has_lab(source);
         for (event, range) in source.events() {
             self.copy_markup(range.start);
             let typed = &source.text[range.clone()];
             match event {
                 Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
-                    match BlockKind::of(&info, has_lab).and_then(|_| blocks.next()) {
+                    match blocks.next_if(|block| block.position == source.position(range.start)) {
                         Some(block) if block.kind == BlockKind::Solution => self.done = range.end,
                         Some(block) if block.kind.is_code() => {
                             self.write_fenced(range, &info, Some(block))?

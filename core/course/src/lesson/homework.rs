@@ -7,14 +7,16 @@ use super::document::{self, Braced, Document};
 use super::fence::BlockKind;
 use super::fields::{Fields, LineKind};
 use super::handout::without_help;
+use super::question;
 use super::source::{HOMEWORK_LINE, REVISION_KEY};
 use super::without_solutions;
 use crate::assignment::Selection;
+use playground_exercise::setting;
 
-/// Returns the Markdown of the homework that consists of some tasks of a lesson. Nothing is played.
+/// Returns the Markdown of the homework that consists of some tasks and questions of a lesson. Nothing is played.
 ///
 /// Each task keeps its id, its start and the prose of its page, unless that prose follows another task, whose answer it may
-/// discuss. Every `homework-vary:` line becomes a `vary:` line.
+/// discuss. The questions follow the tasks, each with the prose before it. Every `homework-vary:` line becomes a `vary:` line.
 ///
 /// # Errors
 /// Fails if the lesson has no tasks, lacks a selected task, or has no [students' copy](without_solutions).
@@ -24,14 +26,19 @@ pub fn derive(markdown: &str, selection: &Selection) -> Result<String, String> {
     let handout = without_help(&copy, selection.has_hints).map_err(describe)?;
     let mut document = document::split(&handout, Braced::Played).map_err(describe)?;
     let mut tasks = list_tasks(&document.blocks).map_err(describe)?;
-    if tasks.is_empty() {
-        return Err("the lesson has no tasks, and homework needs at least one “task” block".into());
+    let mut questions = list_questions(&document.blocks).map_err(describe)?;
+    let ids: Vec<&str> = tasks.iter().chain(&questions).map(|(_, id)| id.as_str()).collect();
+    if ids.is_empty() {
+        return Err(
+            "the lesson has no tasks, and homework needs at least one “task” block or question".into()
+        );
     }
-    let ids: Vec<&str> = tasks.iter().map(|(_, id)| id.as_str()).collect();
     if let Some(unknown) = selection.tasks.iter().find(|id| !ids.contains(&id.as_str())) {
         return Err(format!("the lesson has no task {}: wanted one of {}", quoted(unknown), ids.join(", ")));
     }
-    tasks.retain(|(_, id)| selection.tasks.is_empty() || selection.tasks.contains(id));
+    let is_selected = |(_, id): &(usize, String)| selection.tasks.is_empty() || selection.tasks.contains(id);
+    tasks.retain(is_selected);
+    questions.retain(is_selected);
     let mut homework = front_matter(&mut document, selection.revision).map_err(describe)?;
     let blocks = &document.blocks;
     let mut next_block = 0;
@@ -53,6 +60,13 @@ pub fn derive(markdown: &str, selection: &Selection) -> Result<String, String> {
         homework += &prose_before(&handout, &document, index);
         homework += &fenced(&format!("task\nid: {id}"), &blocks[index], &["id"]).map_err(describe)?;
         next_block = index + 1;
+    }
+    for (index, id) in questions {
+        let BlockKind::Question(kind) = blocks[index].kind else { continue };
+        let lines = blocks[index].text.lines().filter(|line| setting(line, "id").is_none());
+        homework += &prose_before(&handout, &document, index);
+        homework +=
+            &format!("\n```exercise-{}\nid: {id}\n{}\n```\n", kind.id(), Vec::from_iter(lines).join("\n"));
     }
     Ok(homework)
 }
@@ -79,6 +93,15 @@ pub(super) fn list_tasks(blocks: &[Block]) -> Result<Vec<(usize, String)>, Diagn
         tasks.push((index, id.unwrap_or_else(|| number.to_string())));
     }
     Ok(tasks)
+}
+
+/// Returns the index and the id of each question.
+fn list_questions(blocks: &[Block]) -> Result<Vec<(usize, String)>, Diagnostic> {
+    let questions = blocks.iter().enumerate().filter(|(_, block)| block.kind.is_question());
+    (1..)
+        .zip(questions)
+        .map(|(number, (index, block))| Ok((index, question::read_id(block, number)?)))
+        .collect()
 }
 
 /// Returns front matter that marks a lesson as homework, with the title and the language of `document`.

@@ -45,6 +45,7 @@ mod missing;
 mod prechecked;
 mod prose;
 mod public_solutions;
+mod question;
 mod replay;
 mod run;
 mod settings;
@@ -73,6 +74,7 @@ pub use lab::{Lab, Stage};
 pub use prechecked::Prechecked;
 pub use prose::{MATH_ATTRIBUTES, MATH_ELEMENTS, Prose, Tag, TextRun, text_runs};
 pub(crate) use public_solutions::PublicSolutions;
+pub use question::QuestionBlock;
 pub(crate) use settings::changed_settings;
 pub use slide::PageSlide;
 pub(crate) use slide::Span;
@@ -89,7 +91,7 @@ use serde::{Deserialize, Serialize};
 
 /// Maximum size of a lesson, in bytes.
 pub const LESSON_BYTES_MAX: usize = 256 * 1024;
-/// Maximum number of `run`, `stop`, `predict` and `task` blocks in a lesson.
+/// Maximum number of blocks in a lesson, including its questions.
 pub const BLOCKS_MAX: usize = 100;
 /// Maximum number of slides that a lesson states. Checking a slide with `until` replays its run.
 pub const SLIDES_MAX: usize = 300;
@@ -99,6 +101,9 @@ pub const RUN_STEPS_MAX: u64 = 100_000;
 pub const OPTIONS_MAX: usize = 8;
 /// The number of steps after a task's start within which its goal must be reached.
 pub const TASK_STEPS_MAX: u64 = 20_000;
+
+/// The system of the empty run on the page of a [sheet](Lesson::is_sheet).
+const NO_SYSTEM: &str = "";
 
 /// The result of [`check`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -140,17 +145,40 @@ pub struct Lesson {
 }
 
 impl Lesson {
-    /// Returns whether the lesson depends on the student's id: a task varies, or the lesson is homework, which names its student.
+    /// Returns whether the lesson depends on the student's id: a task or a question varies, or the lesson is homework, which names its student.
     pub fn is_varied(&self) -> bool {
-        self.is_homework || self.tasks().any(|task| task.is_varied)
+        self.is_homework
+            || self.tasks().any(|task| task.is_varied)
+            || self.questions().any(QuestionBlock::is_varied)
+    }
+
+    /// Returns whether the lesson has questions and no run. It then has one page, whose run cannot be opened.
+    pub fn is_sheet(&self) -> bool {
+        self.pages.first().is_some_and(|page| page.run.protocol == NO_SYSTEM)
+    }
+
+    /// Returns the slug of each system that a page runs, with repetitions.
+    pub fn systems(&self) -> impl Iterator<Item = &str> {
+        self.pages.iter().filter(|_| !self.is_sheet()).flat_map(|page| page.run.systems())
     }
 
     /// Returns the tasks, in order.
     pub fn tasks(&self) -> impl Iterator<Item = &Task> {
-        self.pages.iter().filter_map(|page| match &page.next {
-            Next::Task(task) => Some(&**task),
-            _ => None,
-        })
+        self.pages.iter().filter_map(Page::task)
+    }
+
+    /// Returns the questions, in order.
+    pub fn questions(&self) -> impl Iterator<Item = &QuestionBlock> {
+        self.pages.iter().flat_map(|page| &page.prose).filter_map(Prose::question)
+    }
+
+    /// Returns what is printed as a problem sheet: all of a sheet, or else the prose of each page up to its last question.
+    pub fn sheet(&self) -> Vec<Prose> {
+        let printed = |page: &Page| {
+            let end = page.prose.iter().rposition(|part| self.is_sheet() || part.question().is_some());
+            page.prose[..end.map_or(0, |last| last + 1)].to_vec()
+        };
+        self.pages.iter().flat_map(printed).collect()
     }
 
     /// Returns the predictions, in order.
@@ -182,6 +210,11 @@ pub struct Page {
 }
 
 impl Page {
+    /// Returns the page's task, if it has one.
+    pub fn task(&self) -> Option<&Task> {
+        if let Next::Task(task) = &self.next { Some(task) } else { None }
+    }
+
     /// Returns the steps that a page's prose is about, from the `previous` page and the page's own `run`.
     /// After a task these are the steps of the sample solution.
     pub(crate) fn span_to<'a>(previous: Option<&'a Self>, run: &'a Recipe) -> Span<'a> {

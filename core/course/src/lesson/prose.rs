@@ -6,7 +6,8 @@ mod line;
 pub use formula::{MATH_ATTRIBUTES, MATH_ELEMENTS};
 pub use line::{TextRun, text_runs};
 
-use super::source::{LIST_SEPARATOR, unmarked};
+use super::question::QuestionBlock;
+use super::source::{LIST_SEPARATOR, parse, unmarked};
 use super::writing_system::is_unspaced;
 use playground_exercise::{Exercise, Kind, ReadError};
 use pulldown_cmark::{Event, HeadingLevel, Tag as MarkdownTag};
@@ -70,6 +71,8 @@ pub enum Tag {
     Math(String, Vec<(String, String)>),
     /// An exercise that is shown as its picture. Its content is its text, which can be read as this kind.
     Exercise(Kind),
+    /// A question. It has no content, and stands inside no other element.
+    Question(Box<QuestionBlock>),
 }
 
 impl Prose {
@@ -79,6 +82,27 @@ impl Prose {
             Self::Text(text) => text.clone(),
             Self::Element(_, content) => content.iter().map(Self::plain_text).collect(),
         }
+    }
+
+    /// Returns the question that this element is, if it is one.
+    pub fn question(&self) -> Option<&QuestionBlock> {
+        if let Self::Element(Tag::Question(question), _) = self { Some(question) } else { None }
+    }
+}
+
+/// Returns a question, option or hint as plain text, in which Markdown's marks are gone and a formula is written on one line.
+pub(super) fn plain_line(markdown: &str) -> String {
+    // A single star is more often a product than emphasis.
+    if !markdown.contains(['$', '`']) && !markdown.contains("**") {
+        return markdown.into();
+    }
+    let mut builder = ProseBuilder::default();
+    let has_problem = parse(markdown).any(|(event, _)| builder.push(event).is_some());
+    match &builder.finished[..] {
+        [Prose::Element(Tag::Paragraph, parts)] if !has_problem => {
+            text_runs(parts).into_iter().map(|run| run.text).collect()
+        }
+        _ => markdown.into(),
     }
 }
 

@@ -13,6 +13,7 @@ mod task_block;
 use super::block::Block;
 use super::diagnostic::{Diagnostic, Position, quoted};
 use super::fields::{Field, Fields};
+use super::prose::plain_line;
 use super::{OPTIONS_MAX, Prediction, RUN_STEPS_MAX};
 use crate::address::{Address, Target, link_overflow};
 use playground_engine::entry::Opened;
@@ -127,7 +128,7 @@ impl LessonRun {
                 .position
                 .error(format!("a prediction needs 2 to {OPTIONS_MAX} lines “option: TEXT => CONDITION”")));
         }
-        let original_wording = Vec::from_iter(fields.all("was").map(|field| field.value.clone()));
+        let mut original_wording = Vec::from_iter(fields.all("was").map(|field| field.value.clone()));
         if original_wording.len() > 1 && original_wording.len() != options.len() + 1 {
             return Err(block.position.error(format!(
                 "wanted one “was:” line for the question, then either none or one for each of the {} options",
@@ -170,7 +171,15 @@ impl LessonRun {
                 )));
             }
         };
-        let options = options.iter().map(|option| option.text.into()).collect();
+        let typed = Vec::from_iter(
+            [question.as_str()].into_iter().chain(options.iter().map(|own| own.text)).map(String::from),
+        );
+        let options = Vec::from_iter(typed[1..].iter().map(|option| plain_line(option)));
+        let question = plain_line(&question);
+        // Stored answers find their prediction by its wording in the file.
+        if question != typed[0] || options != typed[1..] {
+            original_wording.extend_from_slice(&typed[original_wording.len()..]);
+        }
         let added_params =
             fields.all("added").map(|field| self.added_param(field)).collect::<Result<_, _>>()?;
         let line = block.position.line;

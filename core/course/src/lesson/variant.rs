@@ -76,7 +76,7 @@ fn choose_value<'a>(field: &'a Field, student: Option<&StudentId>) -> Result<(&'
     let is_name =
         |name: &&str| name.chars().all(|letter| letter.is_alphanumeric() || letter == '-' || letter == '_');
     let name = words.first().copied().filter(is_name).ok_or_else(wanted)?;
-    let drawn = student.map_or(0, |student| draw(student, name));
+    let drawn = student.map_or(0, |student| draw(student.as_str(), name));
     let value = match &words[1..] {
         ["from", first, "to", last] => match (first.parse::<u32>(), last.parse::<u32>()) {
             (Ok(first), Ok(last)) if first < last => {
@@ -110,9 +110,9 @@ fn choose_value<'a>(field: &'a Field, student: Option<&StudentId>) -> Result<(&'
     Ok((name, value))
 }
 
-/// Returns the hash that selects the value of the `vary:` variable `name` for `student`. It must never change: submitted links depend on it.
-fn draw(student: &StudentId, name: &str) -> u64 {
+/// Returns the hash that selects a student's value of the variable or question `name`. It must never change: submitted links depend on it.
+pub(super) fn draw(student: &str, name: &str) -> u64 {
     let mut hasher = Fingerprint::default();
-    student.as_str().bytes().chain([0]).chain(name.bytes()).for_each(|byte| hasher.write_u8(byte));
+    student.bytes().chain([0]).chain(name.bytes()).for_each(|byte| hasher.write_u8(byte));
     hasher.finish()
 }

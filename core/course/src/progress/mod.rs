@@ -8,12 +8,13 @@ mod restore;
 
 pub use record::Record;
 
-use crate::hand_in::Answers;
-use crate::lesson::{GoalStatus, Grade, Grader, Lesson, Next, Problem};
+use crate::hand_in::{Answers, Reply};
+use crate::lesson::{GoalStatus, Grade, Grader, Lesson, Next, Problem, QuestionBlock};
 use crate::stored::page_key;
 use playground_engine::recipe::Recipe;
 use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 
 /// A student's progress in one version of a lesson.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -22,7 +23,11 @@ pub struct Progress {
     pub page: usize,
     /// The work on each page.
     pub pages: Vec<PageProgress>,
+    replies: Replies,
 }
+
+/// The answers to questions, by the fingerprints of the questions.
+type Replies = BTreeMap<String, Vec<String>>;
 
 /// What a student has done on one page.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -70,7 +75,7 @@ impl Progress {
             task: if let Next::Task(task) = &page.next { Some(task.id.clone()) } else { None },
             ..PageProgress::default()
         });
-        Self { page: 0, pages: pages.collect() }
+        Self { page: 0, pages: pages.collect(), replies: Replies::new() }
     }
 
     /// Grades handed-in answers, and returns them as attempts, at the last page. Answers to unknown tasks are left out.
@@ -89,16 +94,48 @@ impl Progress {
             }
             own.attempt = Some(run);
         }
-        progress
+        let replies = answers.0.iter().filter_map(|(_, link)| Reply::from_link(link));
+        Self { replies: replies.map(|reply| (reply.fingerprint, reply.answers)).collect(), ..progress }
     }
 
-    /// Returns the passing runs, to hand in.
-    pub fn answers(&self) -> Answers {
-        let answer = |page: &PageProgress| Some((page.task.clone()?, page.passed.clone()?.link));
-        Answers(self.pages.iter().filter_map(answer).collect())
+    /// Returns the passing runs and the answers to the questions of `lesson`, to hand in.
+    pub fn answers(&self, lesson: &Lesson) -> Answers {
+        let runs = self.pages.iter().filter_map(|page| Some((page.task.clone()?, page.passed.clone()?.link)));
+        let replies =
+            lesson.questions().filter(|question| self.answered_parts(question) > 0).map(|question| {
+                (
+                    question.id.clone(),
+                    Reply { fingerprint: question.fingerprint(), answers: self.reply(question) }.to_link(),
+                )
+            });
+        Answers(runs.chain(replies).collect())
     }
 
-    /// Goes back to the first page, and forgets everything but the runs that passed: those may be homework.
+    /// Returns the student's answer to each part of a question. A missing answer is empty.
+    pub fn reply(&self, question: &QuestionBlock) -> Vec<String> {
+        let mut answers = self.replies.get(&question.fingerprint()).cloned().unwrap_or_default();
+        answers.resize(question.part_count, String::new());
+        answers
+    }
+
+    /// Returns the number of a question's parts that the student has answered.
+    pub fn answered_parts(&self, question: &QuestionBlock) -> usize {
+        self.reply(question).iter().filter(|answer| !answer.trim().is_empty()).count()
+    }
+
+    /// Records the answer to the part of a question at the index `part`.
+    pub fn set_answer(&mut self, question: &QuestionBlock, part: usize, answer: String) {
+        let mut answers = self.reply(question);
+        answers[part] = answer;
+        self.replies.insert(question.fingerprint(), answers);
+    }
+
+    /// Returns whether the student's work differs from that in `other`. The current page does not count.
+    pub fn has_other_work(&self, other: &Self) -> bool {
+        (&self.pages, &self.replies) != (&other.pages, &other.replies)
+    }
+
+    /// Goes back to the first page, and forgets everything but the runs that passed and the answers to questions: those may be homework.
     pub fn start_over(&mut self) {
         self.page = 0;
         for page in &mut self.pages {

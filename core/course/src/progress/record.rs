@@ -1,6 +1,6 @@
 //! The stored form of progress, and how several writers' work is merged into it.
 
-use super::{PageProgress, Progress, SavedRun};
+use super::{PageProgress, Progress, Replies, SavedRun};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -11,6 +11,9 @@ pub struct Record {
     pub(super) page: usize,
     /// Progress on each page of the most recently saved version of the lesson, followed by pages worked on in other versions, newest first.
     pub(super) pages: Vec<PageProgress>,
+    /// The answers to the questions of all versions and variants.
+    #[serde(default, skip_serializing_if = "Replies::is_empty")]
+    pub(super) replies: Replies,
 }
 
 impl Record {
@@ -25,10 +28,31 @@ impl Record {
         }
         self.pages.extend(stored.into_iter().flatten().filter(PageProgress::has_work));
         self.page = after.page;
+        for (fingerprint, answers) in &after.replies {
+            let (stored, earlier) =
+                (self.replies.entry(fingerprint.clone()).or_default(), before.replies.get(fingerprint));
+            stored.resize(stored.len().max(answers.len()), String::new());
+            for (part, answer) in answers.iter().enumerate() {
+                if earlier
+                    .and_then(|earlier| earlier.get(part))
+                    .map_or(!answer.is_empty(), |earlier| earlier != answer)
+                {
+                    stored[part].clone_from(answer);
+                }
+            }
+        }
     }
 
     /// Merges the progress in `other` into `self`. Where both have an answer or a current page, the one in `self` is kept.
     pub fn merge(&mut self, other: Self) {
+        for (fingerprint, answers) in other.replies {
+            let own = self.replies.entry(fingerprint).or_default();
+            own.resize(own.len().max(answers.len()), String::new());
+            own.iter_mut()
+                .zip(answers)
+                .filter(|(own, _)| own.is_empty())
+                .for_each(|(own, other)| *own = other);
+        }
         let places = self.places_of(&other.pages);
         for (index, (place, page)) in places.into_iter().zip(other.pages).enumerate() {
             if self.page == 0 && index == other.page && index > 0 {
@@ -43,15 +67,15 @@ impl Record {
 
     /// Returns whether the student has done more than turn pages.
     pub fn has_work(&self) -> bool {
-        self.pages.iter().any(PageProgress::has_work)
+        self.pages.iter().any(PageProgress::has_work) || !self.replies.is_empty()
     }
 
     /// Returns the record with nothing but the runs that have passed.
     pub fn only_solutions(self) -> Self {
-        let mut progress = Progress { page: self.page, pages: self.pages };
+        let mut progress = Progress { page: self.page, pages: self.pages, replies: Replies::new() };
         progress.start_over();
         progress.pages.retain(PageProgress::has_work);
-        Self { page: progress.page, pages: progress.pages }
+        Self { page: progress.page, pages: progress.pages, replies: progress.replies }
     }
 
     /// Like [`Record::only_solutions`], but also drops each lesson page whose fingerprint matches no page in `progress`.

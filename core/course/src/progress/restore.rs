@@ -34,7 +34,7 @@ impl Record {
                 current = current.or(first_new_prediction).or(Some(index));
             }
         }
-        Progress { page: current.unwrap_or(0), ..progress }
+        Progress { page: current.unwrap_or(0), replies: self.replies.clone(), ..progress }
     }
 }
 

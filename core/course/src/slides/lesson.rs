@@ -4,14 +4,14 @@ use super::{Content, Deck, DeckPage, Slide, SlidePicture, text};
 use crate::lesson::{Lesson, Next, Page, Prose, Tag, truncated};
 
 impl Deck {
-    /// Returns a lesson's slides, without playing any run. A lesson that is only a lab has no slides.
+    /// Returns a lesson's slides, without playing any run. A lesson without a run has no slides.
     ///
     /// A page gives the answer to the previous page's prediction, its own prose, and then its own prediction or task.
     /// If the first slide has only text, it begins with the title.
     pub fn of_lesson(lesson: &Lesson) -> Self {
         let mut deck = Self { language: lesson.language.clone(), ..Self::new(&lesson.title) };
         let mut previous = None;
-        for page in &lesson.pages {
+        for page in lesson.pages.iter().filter(|_| !lesson.is_sheet()) {
             deck.push_lesson_page(previous, page);
             previous = Some(page);
         }

@@ -77,8 +77,9 @@ pub(super) fn slides_of(page: &Page) -> Vec<PageSlide> {
     }
     for slide in &mut slides {
         let prose = &page.prose[slide.prose.clone()];
-        let needs_width =
-            prose.iter().any(|block| matches!(block, Prose::Element(Tag::Table | Tag::Exercise(_), _)));
+        let needs_width = prose.iter().any(|block| {
+            matches!(block, Prose::Element(Tag::Table | Tag::Exercise(_) | Tag::Question(_), _))
+        });
         slide.picture = (fits(prose, BESIDE) && !needs_width).then_some(SlidePicture::FITTING);
     }
     slides
@@ -134,7 +135,7 @@ fn line_count(block: &Prose, columns: usize) -> usize {
             wrapped(&block.plain_text()) + lists.map(|list| line_count(list, columns)).sum::<usize>()
         }
         Prose::Element(Tag::CodeBlock, _) => block.plain_text().lines().map(wrapped).sum(),
-        Prose::Element(Tag::Exercise(_), _) => EXERCISE_LINES,
+        Prose::Element(Tag::Exercise(_) | Tag::Question(_), _) => EXERCISE_LINES,
         _ => wrapped(&block.plain_text()),
     }
 }

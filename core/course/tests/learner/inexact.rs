@@ -42,7 +42,7 @@ fn a_goal_that_cannot_be_used_gives_no_pass_and_no_fail() {
         let results = Plan::new(catalogue(), assignment, &list).unwrap().grade();
         assert_eq!(
             Vec::from_iter(results.marks.iter().map(|own| &own.points[..])),
-            [[None, Some(1)], [None, Some(0)]]
+            [[None, Some(1.into())], [None, Some(0.into())]]
         );
         for answer in results.answers.iter().filter(|own| own.verdict == Verdict::NotGraded) {
             assert_eq!(answer.problems, [task.ungraded.clone().unwrap().text]);

@@ -19,6 +19,7 @@ mod offers;
 mod pairs;
 mod progress;
 mod real_failures;
+mod sheets;
 mod slide_pictures;
 mod slides;
 mod stops;

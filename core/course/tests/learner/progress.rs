@@ -67,7 +67,7 @@ fn an_edit_asks_again_only_what_it_must_and_undoing_it_brings_all_back() {
     for (old, new, expected) in edits {
         let mut record = finished(TWO_FAULTS);
         let original = visit(&mut record, LESSON);
-        let Progress { page, pages } = visit(&mut record, &LESSON.replace(old, new));
+        let Progress { page, pages, .. } = visit(&mut record, &LESSON.replace(old, new));
         assert_eq!((page, pages[0].answer, pages[1].passed.is_some()), expected, "{new}");
         assert_eq!(pages[1].passed.clone().xor(pages[1].outdated.clone()), played(TWO_FAULTS), "{new}");
         assert_eq!(visit(&mut record, LESSON).pages, original.pages, "{new}");
@@ -114,7 +114,10 @@ fn handed_in_answers_are_graded() {
     for (lines, passed) in [("crash leader", 1), ("cut n1 | n2", 0)] {
         let answers = Answers(vec![("1".into(), played(lines).unwrap().link)]);
         let progress = Progress::of_answers(catalogue(), &checked(LESSON), &answers);
-        assert_eq!((progress.answers().0.len(), &progress.pages[1].attempt), (passed, &played(lines)));
+        assert_eq!(
+            (progress.answers(&checked(LESSON)).0.len(), &progress.pages[1].attempt),
+            (passed, &played(lines))
+        );
     }
 }
 
@@ -135,14 +138,14 @@ fn solutions_of_the_stored_lessons_follow_their_tasks() {
         let mut record =
             serde_json::from_value(serde_json::json!({ "version": 1, "page": 0, "pages": pages })).unwrap();
         let progress = visit(&mut record, &read_to_string(format!("{COURSE}/{name}.md")).unwrap());
-        assert_eq!(progress.answers().0, expected, "{name}");
+        assert_eq!(progress.answers(&stored).0, expected, "{name}");
     }
 }
 
 #[test]
 fn an_inserted_page_moves_the_work_on_later_pages() {
     let longer = LESSON.replace("# Leaders\n", "# Leaders\n~~~run\nprotocol ping-pong\n~~~\nFirst.\n");
-    let Progress { page, pages } = visit(&mut finished(TWO_FAULTS), &longer);
+    let Progress { page, pages, .. } = visit(&mut finished(TWO_FAULTS), &longer);
     assert_eq!((page, pages[1].answer, &pages[2].passed), (3, Some(1), &played(TWO_FAULTS)));
 }
 
@@ -172,7 +175,7 @@ fn a_parameter_that_is_declared_as_added_keeps_the_answer_and_the_page() {
         let edited = original
             .replace("protocol transactions", &format!("protocol transactions\n{setup}"))
             .replace("run 1 s", &format!("{added}\nrun 1 s"));
-        let Progress { page, pages } = visit(&mut record, &edited);
+        let Progress { page, pages, .. } = visit(&mut record, &edited);
         assert_eq!((page, pages[0].answer), expected, "{edited}");
     }
 }

@@ -104,7 +104,7 @@ impl Diagram {
         })
     }
 
-    /// Returns the lines that ask about events, and those that set the clocks.
+    /// Returns the lines that ask about events, and the settings.
     fn question_lines(&self) -> impl Iterator<Item = String> {
         let subjects = self.subjects.iter().map(|event| format!("{} ?", self.mention(*event)));
         let pair =
@@ -120,7 +120,14 @@ impl Diagram {
             .start_times
             .iter()
             .map(|(process, time)| format!("start: {} = {time}", typed(&self.processes[*process])));
-        subjects.chain(self.questions.iter().map(pair)).chain(settings.map(String::from)).chain(starts)
+        let aligned = self.aligned.iter().map(|group| {
+            format!("align: {}", Vec::from_iter(group.iter().map(|event| self.mention(*event))).join(", "))
+        });
+        subjects
+            .chain(self.questions.iter().map(pair))
+            .chain(settings.map(String::from))
+            .chain(starts)
+            .chain(aligned)
     }
 }
 

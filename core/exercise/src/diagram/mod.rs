@@ -3,12 +3,14 @@
 mod answer;
 mod clocks;
 mod edit;
+mod question;
 mod read;
 mod rows;
 mod shiviz;
 
 pub use answer::{CutAnswer, Delivery, Relation, numbers};
 pub use edit::{Spot, letter, lettered};
+pub use question::clock_title;
 pub use read::read;
 
 use crate::text::is_among;
@@ -40,6 +42,8 @@ pub struct Diagram {
     pub questions: Vec<(usize, usize)>,
     /// The events whose past and future the text asks for.
     pub subjects: Vec<usize>,
+    /// Groups of events that the picture shows at the same time. They change no answer.
+    pub aligned: Vec<Vec<usize>>,
     /// The clocks that the text wants in the picture.
     pub shown_clocks: Clocks,
     /// Whether a process's first event has the Lamport time 0, and not 1.

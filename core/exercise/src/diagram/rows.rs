@@ -21,14 +21,17 @@ impl Diagram {
         let clocks = clocks.map(|(title, clocks)| {
             Row::new(title, "", self.listed_stamps(clocks)).showing(Evidence::Clocks(clocks))
         });
+        subjects.chain(relations).chain(cuts).chain(clocks).chain(self.delivery_rows()).collect()
+    }
+
+    pub(super) fn delivery_rows(&self) -> impl Iterator<Item = Row> {
         let deliveries =
             [("FIFO delivery", self.fifo_delivery()), ("Causal delivery", self.causal_delivery())];
-        let deliveries = deliveries.into_iter().filter_map(|(title, delivery)| {
+        deliveries.into_iter().filter_map(|(title, delivery)| {
             let Delivery { overtaken, sentence } = delivery?;
             let evidence = overtaken.map(|(earlier, later)| Evidence::Overtaken(earlier, later));
             Some(Row::yes_or_no(title, overtaken.is_none(), sentence).showing(evidence.unwrap_or_default()))
-        });
-        subjects.chain(relations).chain(cuts).chain(clocks).chain(deliveries).collect()
+        })
     }
 
     /// Lists the clocks process by process: `P: a 1, b 2; Q: c 3`.
@@ -108,7 +111,7 @@ impl Diagram {
         if self.cuts.len() == 1 { "Cut".into() } else { format!("Cut {}", index + 1) }
     }
 
-    fn cut_row(&self, index: usize) -> Row {
+    pub(super) fn cut_row(&self, index: usize) -> Row {
         let answer = self.cut(&self.cuts[index]);
         let title = format!("{} is consistent", self.cut_name(index));
         Row::yes_or_no(title, answer.orphans.is_empty(), answer.sentence).showing(Evidence::Cut(index))

@@ -27,15 +27,19 @@ pub struct Finding {
 
 impl Answer {
     pub(crate) fn rows(self) -> Vec<Row> {
-        let row = |Finding { model, outcome, reason }| {
-            let row = Row { holds: outcome.holds(), ..Row::new(model.title(), outcome.verdict(), reason) };
-            match outcome {
-                Outcome::Holds(orders) => row.showing(Evidence::Orders(orders)),
-                Outcome::Fails(conflict) => row.showing(Evidence::Conflict(conflict)),
-                _ => row,
-            }
-        };
-        self.findings.into_iter().map(row).collect()
+        self.findings.into_iter().map(Finding::row).collect()
+    }
+}
+
+impl Finding {
+    pub(super) fn row(self) -> Row {
+        let Self { model, outcome, reason } = self;
+        let row = Row { holds: outcome.holds(), ..Row::new(model.title(), outcome.verdict(), reason) };
+        match outcome {
+            Outcome::Holds(orders) => row.showing(Evidence::Orders(orders)),
+            Outcome::Fails(conflict) => row.showing(Evidence::Conflict(conflict)),
+            _ => row,
+        }
     }
 }
 

@@ -9,12 +9,14 @@ mod conflict;
 mod decide;
 mod models;
 mod order;
+mod question;
 mod read;
 mod sessions;
 mod sources;
 
 pub use answer::{Answer, Finding};
 pub use models::{Model, Order, Outcome};
+pub(crate) use question::ASKED_MODELS;
 pub use read::read;
 
 use std::fmt;

@@ -9,6 +9,7 @@ mod prose;
 mod refusal;
 pub(crate) mod remarks;
 mod sentences;
+mod settings;
 pub(crate) mod table;
 pub(crate) mod time;
 mod words;
@@ -16,6 +17,7 @@ mod words;
 pub(crate) use cursor::Cursor;
 pub(crate) use prose::Prose;
 pub(crate) use sentences::{is_caption, is_task, sentences};
+pub use settings::{setting, without_note};
 pub(crate) use words::{NEGATIONS, are_alike, is_among, left_out, listed, number, stem};
 
 use std::fmt;

@@ -2,9 +2,9 @@
 
 use crate::every_word::answers;
 use expect_test::expect;
+use playground_exercise::Kind;
 use playground_exercise::given::paxos::{Choice, read};
-use playground_exercise::practice::questions;
-use playground_exercise::{Exercise, Kind};
+use playground_exercise::question::Question;
 use std::collections::{BTreeMap, BTreeSet};
 
 const VALUES: [&str; 2] = ["x", "y"];
@@ -101,7 +101,7 @@ fn a_value_is_or_may_have_been_chosen_exactly_if_the_runs_to_that_state_say_so()
         };
         assert_eq!(verdict, wanted, "{text}");
         counts[kind] += 1;
-        let asked = questions(&Exercise::Given(acceptors.state()));
+        let asked = Question::read(Kind::Paxos, &text).unwrap().parts;
         assert!(!asked.is_empty(), "{text}");
         for question in asked {
             let Some(subject) = question.title.strip_suffix(" is chosen, or may have been") else { continue };
@@ -236,25 +236,35 @@ fn a_message_that_changes_no_state_gets_a_sentence() {
 #[test]
 fn each_notation_has_questions_to_practise() {
     let asked = |text: &str| {
-        let all = questions(&Exercise::read(Kind::Paxos, text).unwrap());
+        let all = Question::read(Kind::Paxos, text).unwrap().parts;
         String::from_iter(all.iter().map(|own| format!("{}: {}\n", own.title, own.answer))) + "\n"
     };
     let examples = Kind::Paxos.examples().iter().map(|(_, text)| *text);
     expect![[r#"
+        Value to propose after promises from A1 and A2: y
+        Value to propose after promises from A1 and A3: x
+        Value to propose after promises from A2 and A3: y
+        Value to propose after promises from A1, A2 and A3: y
         x is chosen, or may have been: no
         y is chosen, or may have been: no
         With some majority, a new proposer may propose x: yes
         With some majority, a new proposer may propose y: yes
         With some majority, a new proposer may propose a value that no acceptor has: no
 
+        Value to propose after promises from A1 and A2: x
+        Value to propose after promises from A1 and A3: x
+        Value to propose after promises from A2 and A3: x
+        Value to propose after promises from A1, A2 and A3: x
         x is chosen, or may have been: yes
         y is chosen, or may have been: no
         With some majority, a new proposer may propose x: yes
         With some majority, a new proposer may propose y: no
         With some majority, a new proposer may propose a value that no acceptor has: no
 
+        Value to propose after promises from A1 and A2: x
         x is chosen, or may have been: yes
 
+        Value to propose after promises from A1 and A2: x
         After these replies, the proposer may propose x: yes
         After these replies, the proposer may propose y: no
         After these replies, the proposer may propose a value that no acceptor has: no

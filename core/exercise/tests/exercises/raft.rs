@@ -105,7 +105,7 @@ fn an_ambiguous_text_is_refused() {
 
 /// Returns the log of every leader that a cluster can ever have, if no election or message is pending.
 /// A leader may append one entry, and send any part of its log.
-fn future_leaders(start: &Cluster) -> BTreeSet<Vec<u64>> {
+pub(crate) fn future_leaders(start: &Cluster) -> BTreeSet<Vec<u64>> {
     let (mut seen, mut left, mut leaders) = (BTreeSet::new(), vec![start.clone()], BTreeSet::new());
     while let Some(mut logs) = left.pop() {
         logs.sort();

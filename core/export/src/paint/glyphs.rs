@@ -11,6 +11,9 @@ pub(super) const EM: f32 = 1_000.0;
 
 static INTER: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/inter.ttf"));
 
+/// Mathematical symbols from DejaVu Sans, each with its advance and its path.
+static SYMBOLS: &[(char, f32, &str)] = &include!(concat!(env!("OUT_DIR"), "/symbols.rs"));
+
 /// Drawn in the place of a character that no font has.
 const REPLACEMENT: char = '□';
 
@@ -57,6 +60,11 @@ impl Glyphs {
         self.read.values().filter(|glyph| glyph.is_missing).map(|glyph| glyph.character).collect()
     }
 
+    /// Returns whether some character was asked for that no font has.
+    pub(crate) fn has_missing(&self) -> bool {
+        self.read.values().any(|glyph| glyph.is_missing)
+    }
+
     pub(super) fn glyph(&mut self, character: char, is_bold: bool) -> Rc<Glyph> {
         // XML forbids most control characters, and these two.
         let is_blank = character.is_whitespace()
@@ -67,7 +75,9 @@ impl Glyphs {
             return glyph.clone();
         }
         let inter = face(INTER, 0, is_bold);
-        let found = outline(&inter, character).or_else(|| self.fall_back(character, is_bold));
+        let found = outline(&inter, character)
+            .or_else(|| symbol(character))
+            .or_else(|| self.fall_back(character, is_bold));
         let is_missing = found.is_none();
         let (outline, advance) =
             found.or_else(|| outline(&inter, REPLACEMENT)).expect("the site's font has the replacement");
@@ -83,6 +93,11 @@ impl Glyphs {
             read(self.fallbacks.last()?)
         })
     }
+}
+
+fn symbol(character: char) -> Option<(Option<Path>, f32)> {
+    let (_, advance, path) = SYMBOLS.iter().find(|(own, ..)| *own == character)?;
+    Some((super::page::parse(path), *advance))
 }
 
 fn face(bytes: &[u8], index: u32, is_bold: bool) -> Face<'_> {

@@ -1,6 +1,7 @@
 //! Writes pictures as files. A [`Picture`](playground_scene::Picture) first becomes a [`Page`] of paths and glyphs, so that a
 //! format's writer knows no form, colour token or font.
 
+mod book;
 mod gif;
 mod glyphs;
 mod page;
@@ -10,6 +11,7 @@ pub(crate) mod svg;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use book::Book;
 pub(crate) use gif::Gif;
 pub use glyphs::FontFile;
 pub(crate) use glyphs::Glyphs;

@@ -174,7 +174,7 @@ fn rounded(Rect { x, y, w, h }: Rect, radius: f64) -> Option<Path> {
 }
 
 /// Reads SVG path data up to its first error, as a browser does.
-fn parse(data: &str) -> Option<Path> {
+pub(super) fn parse(data: &str) -> Option<Path> {
     let mut path = PathBuilder::new();
     for segment in SimplifyingPathParser::from(data).map_while(Result::ok) {
         match segment {

@@ -1,11 +1,10 @@
 //! Writes a presentation as a PDF, with one page for each slide.
 
-mod prose;
 #[cfg(test)]
 mod tests;
 mod text;
 
-use crate::paint::{Glyphs, Page, Pdf};
+use crate::paint::{Book, Glyphs, Page};
 use crate::pair::SecondSide;
 use crate::{Error, Exported, FontFile, Progress, Size, words};
 use playground_course::slides::{Deck, Slide, SlidePicture};
@@ -27,23 +26,19 @@ pub struct ExportSlides {
     glyphs: Glyphs,
     painted: usize,
     /// The file that is being written; `None` once the report is final.
-    pdf: Option<Pdf>,
+    book: Option<Book>,
     report: Result<Exported, Error>,
 }
 
 impl ExportSlides {
-    /// Sets the function that finds a font for a character that the site's font lacks. Without one, the report has a warning.
+    /// Sets the function that finds a font for a character that the site's font lacks. Without one, the slides become a web page.
     pub fn set_font_finder(&mut self, find_font: impl FnMut(char) -> Option<FontFile> + 'static) {
         self.glyphs.find_font = Box::new(find_font);
     }
 
-    fn finish(&self, pdf: Pdf) -> Exported {
-        Exported {
-            files: vec![pdf.finish()],
-            steps: self.deck.slides.iter().map(|slide| slide.run.length).collect(),
-            size: Some(Size::around(text::WIDTH, text::HEIGHT)),
-            warning: words::missing_glyphs(&self.glyphs, "those characters are drawn as boxes"),
-        }
+    fn finish(&self, book: Book) -> Exported {
+        let steps = self.deck.slides.iter().map(|slide| slide.run.length).collect();
+        Exported { steps, ..Book::export([book], Size::around(text::WIDTH, text::HEIGHT), &self.glyphs) }
     }
 }
 
@@ -63,27 +58,31 @@ impl Task for ExportSlides {
             catalogue.entry_of(&slide.run).map_err(Error::new)?;
             slide.run.systems().try_for_each(|slug| catalogue.find(slug).map(drop)).map_err(Error::new)?;
         }
-        let pdf = Some(Pdf::new(&deck.title));
+        let glyphs = Glyphs::new();
+        let book = Some(Book::new(&deck.title, &glyphs));
         let report = Err(Error::new("the export is not finished"));
-        Ok(Self { catalogue, deck, glyphs: Glyphs::new(), painted: 0, pdf, report })
+        Ok(Self { catalogue, deck, glyphs, painted: 0, book, report })
     }
 
     fn advance(&mut self) -> Status {
-        let Some(mut pdf) = self.pdf.take() else { return Status::Finished };
+        let Some(mut book) = self.book.take() else { return Status::Finished };
         let slide = &self.deck.slides[self.painted];
         match paint(self.catalogue, &self.deck, slide, &mut self.glyphs) {
-            Ok(page) => pdf.add(&page),
+            Ok(page) => book.add(&page),
             Err(why) => {
                 self.report = Err(Error(format!("page {}: {why}", slide.page + 1)));
                 return Status::Finished;
             }
         }
         self.painted += 1;
+        if book.lacks_glyphs(&self.glyphs) {
+            (book, self.painted) = (Book::new(&self.deck.title, &self.glyphs), 0);
+        }
         if self.painted < self.deck.slides.len() {
-            self.pdf = Some(pdf);
+            self.book = Some(book);
             return Status::Running;
         }
-        self.report = Ok(self.finish(pdf));
+        self.report = Ok(self.finish(book));
         Status::Finished
     }
 

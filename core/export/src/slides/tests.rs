@@ -131,9 +131,22 @@ fn a_faulty_variant_is_named() {
 }
 
 #[test]
-fn a_missing_glyph_gives_a_warning() {
-    let warning = export(Deck { title: "法".into(), ..deck() }).unwrap().warning;
-    assert_eq!(warning.unwrap(), "the font lacks “法”, so those characters are drawn as boxes");
+fn slides_in_a_script_that_the_font_lacks_are_a_web_page_with_every_slide() {
+    let mut deck = deck();
+    let Content::Answer(prediction) = &mut deck.slides[1].content else { panic!("not an answer") };
+    prediction.question = "法".into();
+    let exported = export(deck).unwrap();
+    let page = String::from_utf8_lossy(&exported.files[0]);
+    assert_eq!(
+        (exported.is_web_page, page.matches("<svg ").count(), page.matches(">法</text>").count()),
+        (true, 2, 1)
+    );
+}
+
+#[test]
+fn the_symbols_of_formulas_need_no_other_font() {
+    let exported = export(Deck { title: "⌊n/2⌋ ∈ A ∩ B".into(), ..deck() }).unwrap();
+    assert_eq!((exported.is_web_page, exported.warning), (false, None));
 }
 
 #[test]

@@ -1,7 +1,6 @@
 //! Lays out the words of a slide, and finds the room that they leave for the picture.
 
-use super::prose;
-use crate::Error;
+use crate::{Error, prose};
 use playground_course::lesson::Prediction;
 use playground_course::slides::{BEFORE_QUESTION, Content, Deck, Slide, TextPlace, option_letter};
 use playground_scene::geometry::{Point, Rect};

@@ -127,10 +127,17 @@ impl<'a> Columns<'a> {
         links
     }
 
-    /// Moves each part right until all links have their distances.
+    /// Moves each part right until all links have their distances, and aligned events share a column.
     fn push_right(&mut self, links: &[Link]) {
-        for &(_, earlier, later, distance) in links {
-            self.columns[later] = self.columns[later].max(self.columns[earlier] + distance);
+        // Each pass settles one more group.
+        for _ in 0..=self.diagram.aligned.len() {
+            for group in &self.diagram.aligned {
+                let latest = group.iter().map(|event| self.columns[*event]).fold(0.0, f64::max);
+                group.iter().for_each(|event| self.columns[*event] = latest);
+            }
+            for &(_, earlier, later, distance) in links {
+                self.columns[later] = self.columns[later].max(self.columns[earlier] + distance);
+            }
         }
     }
 
@@ -157,6 +164,7 @@ impl<'a> Columns<'a> {
     /// Moves each send as far right as is possible without moving another part.
     fn delay_sends(&mut self, arrows: &[(usize, usize)], links: &[Link]) {
         let mut sends = Vec::from_iter(arrows.iter().map(|(from, _)| *from));
+        sends.retain(|send| !self.diagram.aligned.iter().any(|group| group.contains(send)));
         sends.sort_by_key(|send| Reverse(self.diagram.events[*send].lamport));
         for send in sends {
             let limits = links.iter().filter(|(_, earlier, ..)| *earlier == send);

@@ -112,18 +112,17 @@ impl Task for Grading {
 
     fn report(&self) -> Self::Report {
         let results = self.queue.plan.as_ref().map_err(Choice::clone)?.results();
-        let Totals { answers, passed, failed, not_graded, identical } = results.totals();
-        let open = if not_graded > 0 {
-            format!(" {} not graded,", grouped(not_graded as u64))
-        } else {
-            String::new()
+        let Totals { answers, passed, partly_right, failed, not_graded, identical } = results.totals();
+        let if_any = |count: usize, name: &str| {
+            if count > 0 { format!(" {} {name},", grouped(count as u64)) } else { String::new() }
         };
+        let (partly, open) = (if_any(partly_right, "partly right"), if_any(not_graded, "not graded"));
         let [passed, failed, identical] = [passed, failed, identical].map(|count| grouped(count as u64));
         let answers = counted(answers as u64, "answer");
         Ok(Report {
             verdict: if self.is_finished() { Verdict::Complete } else { Verdict::Partial },
             sentence: format!(
-                "{answers}: {passed} passed, {failed} failed,{open} {identical} identical to another."
+                "{answers}: {passed} passed,{partly} {failed} failed,{open} {identical} identical to another."
             ),
             results,
         })

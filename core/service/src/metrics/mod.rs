@@ -80,9 +80,15 @@ impl Table {
         Self::new(system, caption, groups.into_iter().map(|group| group.name).collect(), rows)
     }
 
-    /// Returns the mean of each measure that has a value in some run of a sweep.
+    /// Summarises each measure that has a value in some run of a sweep.
+    ///
+    /// A time that clients experience is the median of the runs, because a mean of latencies may be one that no request had.
+    /// Any other measure is the mean, which its theory predicts.
     pub fn of_sweep(system: String, report: &Report) -> Self {
-        let mean = |tally: &Tally| tally.statistics().mean();
+        let is_median = |measure: &Measure| measure.is_common && measure.unit == Unit::Micros;
+        let summary = |measure: &Measure, tally: &Tally| {
+            if is_median(measure) { tally.statistics().quantile(500) } else { tally.statistics().mean() }
+        };
         let row = |measure: &Measure| Row {
             id: measure.id.clone(),
             title: match measure.tally.values.len() as u64 {
@@ -92,14 +98,21 @@ impl Table {
             text: measure.text.clone(),
             unit: measure.unit,
             is_common: measure.is_common,
-            value: mean(&measure.tally),
-            by_group: measure.by_group.iter().map(mean).collect(),
+            value: summary(measure, &measure.tally),
+            by_group: measure.by_group.iter().map(|tally| summary(measure, tally)).collect(),
             formula: measure.formula.clone(),
             theory: measure.tally.theory(),
             why_no_theory: measure.tally.theory_caveat(&measure.formula),
         };
         let rows = report.measures.iter().map(row).filter(|row| row.value.is_some()).collect();
-        let mut caption = format!("Each number is the mean of {}.", counted(report.runs, "run"));
+        let runs = counted(report.runs, "run");
+        let mut caption = if report.measures.iter().any(is_median) {
+            format!(
+                "Latencies, waits and outages are the median of {runs}, and the other numbers are the mean."
+            )
+        } else {
+            format!("Each number is the mean of {runs}.")
+        };
         caption.extend(
             report.measures.first().and_then(|own| own.tally.caveat()).map(|text| format!(" {text}")),
         );

@@ -94,6 +94,19 @@ fn a_sweep_of_one_seed_gives_the_table_of_that_run() {
 }
 
 #[test]
+fn each_latency_in_the_table_of_a_sweep_is_one_that_some_run_had() {
+    let run = played("raft", "run 2990 ms\nisolate West\nrun 5010 ms").recipe();
+    let report = finish(&mut start::<Sweep>(Request { run, overrides: vec![], seeds: 1..9 }));
+    let measure = report.measures.iter().find(|own| own.id == "write-latency-p99").unwrap();
+    let row =
+        Table::of_sweep(String::new(), &report).rows.into_iter().find(|row| row.id == measure.id).unwrap();
+    assert!(measure.by_group.iter().any(|tally| tally.statistics().min() < tally.statistics().max()));
+    for (tally, value) in [&measure.tally].into_iter().chain(&measure.by_group).zip(row.values(3)) {
+        assert!(tally.numbers().any(|own| Some(own) == value), "{value:?}");
+    }
+}
+
+#[test]
 fn a_sweep_cuts_off_the_same_region_whichever_node_leads() {
     let run = played("raft", "run 2990 ms\nisolate West\nrun 5010 ms").recipe();
     let report = finish(&mut start::<Sweep>(Request { run, overrides: vec![], seeds: 1..21 }));

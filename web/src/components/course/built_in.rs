@@ -1,6 +1,7 @@
 //! The lessons, challenges, labs and real failures of the built-in course.
 
 use crate::protocols::Listing;
+use playground_exercise::Kind;
 use serde::Deserialize;
 use std::sync::LazyLock;
 
@@ -26,6 +27,8 @@ pub struct BuiltInLesson {
     systems: Vec<String>,
     /// For a lab, the slug of the system that is closest to what the student builds.
     related: Option<String>,
+    /// The id of the kind of exercise that practises what the lesson teaches.
+    practice: Option<String>,
     /// The name of the part of the course that the lesson belongs to.
     pub(super) part: String,
     /// An estimate of the time that the lesson takes.
@@ -150,6 +153,11 @@ impl BuiltInLesson {
         self.systems.iter().chain(&self.related).filter_map(|slug| Listing::find(slug))
     }
 
+    /// Returns the kind of random question that the lesson offers at its end.
+    pub fn practice(&self) -> Option<Kind> {
+        Kind::named(self.practice.as_deref()?).ok()
+    }
+
     /// Returns the address of the lesson's file, relative to the page.
     pub fn address(&self) -> String {
         format!("course/{}", self.file)
@@ -177,6 +185,13 @@ mod tests {
         assert_eq!(topics("failure-cloudflare.md"), ["raft.md"]);
         assert_eq!(topics("failure-etcd-locks.md"), ["split-brain.md"]);
         assert!(topics("failure-detection.md").is_empty());
+    }
+
+    #[test]
+    fn each_kind_of_question_is_offered_after_some_lesson() {
+        let offered = BuiltInLesson::all().iter().filter(|own| own.practice.is_some());
+        let kinds = Vec::from_iter(offered.map(|own| own.practice().unwrap()));
+        assert!(Kind::ALL.iter().all(|kind| kinds.contains(kind)), "{kinds:?}");
     }
 
     #[test]

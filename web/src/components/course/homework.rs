@@ -1,7 +1,7 @@
 //! *Set as homework*: the lecturer picks tasks of a lesson, and gets one link.
 
 use super::BuiltInLesson;
-use super::picker::LessonPicker;
+use super::picker::{LessonPicker, Offered};
 use crate::components::manual;
 use crate::components::panel::{ToolPanel, worker_failure};
 use crate::navigation::lesson::short_address;
@@ -11,7 +11,7 @@ use crate::ui::{Button, Checkbox, select_all_text};
 use crate::worker::jobs::CheckVariant;
 use crate::worker::jobs::variant::VariantRequest;
 use playground_course::assignment::{self, Selection};
-use playground_course::lesson::{Lesson, Task};
+use playground_course::lesson::Lesson;
 use playground_scene::words::counted;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -27,7 +27,7 @@ pub fn SetHomework() -> Html {
     let set_source = source.setter();
     html! {
         <ToolPanel id="set-homework" class="set-homework" label="Homework">
-            <LessonPicker id="picked-lesson" on_pick={move |source| set_source.set(source)} />
+            <LessonPicker id="picked-lesson" offered={Offered::Both} on_pick={move |source| set_source.set(source)} />
             if let Some(source) = &*source {
                 <HomeworkForm key={assignment::id_of(&source.markdown)} markdown={source.markdown.clone()} built_in={built_in_address(source)} />
             } else {
@@ -115,20 +115,15 @@ fn task_list(lesson: &Lesson, selection: &Selection, set_picked: &UseStateSetter
         let set_picked = set_picked.clone();
         Callback::from(move |_: bool| set_picked.set(Some(next.clone())))
     };
-    let row = |task: &Task| {
-        let toggled =
-            lesson.tasks().filter(|other| selection.tasks.contains(&other.id) != (other.id == task.id));
-        let next = Selection { tasks: toggled.map(|other| other.id.clone()).collect(), ..selection.clone() };
-        let variation =
-            if task.is_varied { "Varies with the student id" } else { "The same for every student" };
-        let points = if task.ungraded.is_some() {
-            "not graded".into()
-        } else {
-            counted(task.points as usize, "point")
-        };
+    let ids = Selection::all_of(lesson).tasks;
+    let row = |id: &String, label: &str, is_varied: bool, points: Option<u32>| {
+        let toggled = ids.iter().filter(|other| selection.tasks.contains(other) != (*other == id));
+        let next = Selection { tasks: toggled.cloned().collect(), ..selection.clone() };
+        let variation = if is_varied { "Varies with the student id" } else { "The same for every student" };
+        let points = points.map_or("not graded".into(), |points| counted(points as usize, "point"));
         html! {
             <div class="homework-task">
-                <Checkbox label={task.question.clone()} checked={selection.tasks.contains(&task.id)} on_change={pick(next)} />
+                <Checkbox label={label.to_owned()} checked={selection.tasks.contains(id)} on_change={pick(next)} />
                 <p class="fine">{ format!("{variation} · {points}") }</p>
             </div>
         }
@@ -138,9 +133,18 @@ fn task_list(lesson: &Lesson, selection: &Selection, set_picked: &UseStateSetter
         <>
             <fieldset>
                 <legend>{ &lesson.title }</legend>
-                { for lesson.tasks().map(row) }
+                { for lesson.tasks().map(|task| row(&task.id, &task.question, task.is_varied, task.ungraded.is_none().then_some(task.points))) }
+                { for lesson.questions().map(|own| row(&own.id, &own.title, own.is_varied(), Some(own.points))) }
             </fieldset>
-            <Checkbox label="Include the hints, which may give much away" checked={selection.has_hints} on_change={on_hints} />
+            if lesson.tasks().next().is_some() {
+                <Checkbox label="Include the hints, which may give much away" checked={selection.has_hints} on_change={on_hints} />
+            }
+            if lesson.questions().next().is_some() {
+                <p>
+                    <b>{ "Questions as homework are practice. " }</b>
+                    { "Homework shows no answers, but the exercise page solves any such question. For marks that count, print the sheets." }
+                </p>
+            }
         </>
     }
 }

@@ -10,8 +10,10 @@ mod marking;
 mod order;
 mod path;
 mod picker;
+mod print;
 mod progress_file;
 mod rules;
+mod sheets;
 mod teaching;
 
 pub use built_in::{BuiltInLesson, LessonKind};
@@ -23,5 +25,6 @@ pub use lab::lab_html;
 pub use marking::Marking;
 pub use order::next_entry;
 pub use path::welcome_back;
+pub use print::PrintSheets;
 pub use progress_file::ProgressFile;
 pub use rules::allowed_actions;

@@ -1,16 +1,16 @@
 //! The course page's tab for lecturers.
 
-use super::picker::LessonPicker;
+use super::picker::{LessonPicker, Offered};
 use crate::components::manual;
 use crate::state::{DialogKind, LayoutAction, LessonSource, PresentAction, use_dispatcher};
 use yew::prelude::*;
 
 /// The jobs that have their own dialog, each with its heading, its description and the label of its button.
-const JOBS: [(DialogKind, &str, &str, &str); 3] = [
+const JOBS: [(DialogKind, &str, &str, &str); 4] = [
     (
         DialogKind::Homework,
         "Set homework",
-        "Pick tasks from a lesson, and give the class one link.",
+        "Pick tasks and questions from a lesson, and give the class one link.",
         "Set as homework",
     ),
     (
@@ -20,9 +20,15 @@ const JOBS: [(DialogKind, &str, &str, &str); 3] = [
         "Mark homework",
     ),
     (
+        DialogKind::Sheets,
+        "Problem sheets",
+        "Print different exam questions for each student, with a key for each sheet.",
+        "Print sheets and keys",
+    ),
+    (
         DialogKind::LessonEditor,
         "Your own material",
-        "A lesson is one Markdown file with runs, predictions and tasks. The editor checks it as you type.",
+        "A lesson is one Markdown file with runs, tasks and questions. The editor checks it as you type.",
         "Write a lesson",
     ),
 ];
@@ -42,7 +48,7 @@ pub(super) fn TeachingJobs() -> Html {
                 <h2>{ "Give a lecture" }</h2>
                 <p>{ "Show a lesson as slides. A clicker turns the pages, and the class answers on their phones." }</p>
                 <div class="button-row">
-                    <LessonPicker id="presented-lesson" on_pick={move |source| set_source.set(source)} />
+                    <LessonPicker id="presented-lesson" offered={Offered::Lessons} on_pick={move |source| set_source.set(source)} />
                     <button type="button" class="button primary" disabled={source.is_none()} onclick={on_present}>
                         { if is_file { "Present the file" } else { "Present" } }
                     </button>
@@ -57,7 +63,7 @@ pub(super) fn TeachingJobs() -> Html {
                     </div>
                 </section>
             }
-            { manual::link_row(&[manual::TEACHING, manual::LESSONS, manual::HOMEWORK, manual::LABS, manual::EMBEDDING]) }
+            { manual::link_row(&[manual::TEACHING, manual::LESSONS, manual::SHEETS, manual::HOMEWORK, manual::LABS, manual::EMBEDDING]) }
         </>
     }
 }

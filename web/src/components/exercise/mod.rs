@@ -2,11 +2,14 @@
 
 pub(super) mod answers;
 mod figure;
+mod lesson_question;
 pub(super) mod picture;
 mod play;
 pub(super) mod practice;
+mod question;
 
 pub use figure::ExerciseFigure;
+pub use lesson_question::LessonQuestion;
 
 use crate::navigation::location;
 use playground_exercise::{Kind, Link};

@@ -5,13 +5,15 @@ use super::share::ShareMenu;
 use super::sheet::{Sheet, href};
 use crate::components::exercise::answers::use_answers;
 use crate::components::exercise::picture::ExercisePicture;
-use crate::components::exercise::practice::Practice;
+use crate::components::exercise::practice::{Practice, use_question};
 use crate::components::manual;
 use crate::state::{Drafts, NoticeAction, use_dispatcher, use_drafts};
-use crate::ui::{Menu, focus, menu_item};
+use crate::ui::{Menu, Select, SelectProps, focus, menu_item};
 use playground_exercise::diagram::Spot;
-use playground_exercise::{Exercise, Kind, ReadError, practice};
-use playground_scene::words::counted;
+use playground_exercise::generate::Level;
+use playground_exercise::question::Question;
+use playground_exercise::{Exercise, Kind, ReadError};
+use playground_scene::words::{capitalised, counted};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -62,14 +64,21 @@ pub(super) fn Editor(EditorProps { sheet, on_change }: &EditorProps) -> Html {
     };
     // The user may be about to follow a link, and Back must then lead to all that was typed.
     let onblur = move |event: FocusEvent| typed(&event).write_address();
+    let level = use_state(Level::default);
     let on_practise = {
-        let sheet = sheet.clone();
-        Callback::from(move |_| {
-            let text = practice::random(kind, getrandom::u64().unwrap_or(1)).unwrap_or_default();
-            sheet.leave_for(&Sheet { kind, text, is_practice: true });
+        let (sheet, set_level) = (sheet.clone(), level.setter());
+        Callback::from(move |level: Level| {
+            set_level.set(level);
+            sheet.leave_for(&Sheet::random(kind, level));
         })
     };
-    let on_reveal = {
+    let levels = SelectProps::of(
+        "Level",
+        Level::ALL.map(|own| (own, capitalised(own.id()))),
+        *level,
+        on_practise.clone(),
+    );
+    let on_stop = {
         let sheet = sheet.clone();
         move |_| {
             sheet.leave_for(&Sheet { is_practice: false, ..sheet.clone() });
@@ -80,15 +89,17 @@ pub(super) fn Editor(EditorProps { sheet, on_change }: &EditorProps) -> Html {
     let is_prose = text.lines().any(|line| line.len() > 2 * LINE_CHARS) && !text.contains("   ");
     let rows =
         1 + text.lines().map(|line| 1 + if is_prose { line.len() / LINE_CHARS } else { 0 }).sum::<usize>();
-    let error = answers.exercise.as_ref().err();
-    let evidence = if is_practice { practice::EVIDENCE } else { answers.evidence() };
+    let question = use_question(kind, &text, is_practice);
+    let error = question.as_ref().and_then(|own| own.as_ref().err()).or(answers.exercise.as_ref().err());
+    let evidence = if is_practice { Question::EVIDENCE } else { answers.evidence() };
     html! {
         <div class="exercise-editor">
             <div class="exercise-tools button-row">
-                if practice::has_random(kind) {
-                    <button type="button" class="button" title="Answer a random exercise" onclick={on_practise}>
-                        { if is_practice { "Another one" } else { "Practise" } }
-                    </button>
+                <button type="button" class="button" title="Answer a random question" onclick={on_practise.reform(move |_| *level)}>
+                    { if is_practice { "Another one" } else { "Practise" } }
+                </button>
+                if is_practice {
+                    <Select ..levels />
                 }
                 { examples(kind) }
                 { earlier_texts(sheet, &drafts, on_change) }
@@ -109,7 +120,11 @@ pub(super) fn Editor(EditorProps { sheet, on_change }: &EditorProps) -> Html {
                 </div>
             </div>
             <div class="exercise-stage" data-stale={error.is_some().then_some("")}>
-                if let Some(exercise) = pictured {
+                if let Some(Ok(question)) = &question {
+                    <Practice key={text.as_str()} {question} text={text.clone()}>
+                        <button type="button" class="quiet" onclick={on_stop}>{ "Stop practising" }</button>
+                    </Practice>
+                } else if let Some(exercise) = pictured {
                     <ExercisePicture {exercise} evidence={evidence.clone()} description={text.clone()}
                         on_event={answers.on_event()} on_draw={on_draw.clone()} />
                 } else {
@@ -120,15 +135,7 @@ pub(super) fn Editor(EditorProps { sheet, on_change }: &EditorProps) -> Html {
                     <p class="fine">{ "Click events to relate them. Click a line to add an event, or drag to add a message. The browser’s Back undoes it." }</p>
                 }
             </div>
-            <div class="exercise-result">
-                if let (true, Ok(exercise)) = (is_practice, &answers.exercise) {
-                    <Practice key={text.as_str()} exercise={exercise.clone()} text={text.clone()}>
-                        <button type="button" class="button" onclick={on_reveal}>{ "Show the answers" }</button>
-                    </Practice>
-                } else {
-                    { answers.table() }
-                }
-            </div>
+            <div class="exercise-result">{ answers.table() }</div>
         </div>
     }
 }

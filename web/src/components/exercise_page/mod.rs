@@ -27,7 +27,14 @@ pub fn ExercisePage() -> Html {
     let on_change = Callback::from(move |sheet| set_view.set(View::Typed(sheet)));
     let content = match &*view {
         View::Typed(Sheet { kind, text, is_practice }) if query.embed => {
-            html! { <ExerciseFigure kind={*kind} text={text.clone()} is_practice={*is_practice} /> }
+            html! {
+                <>
+                    if let Some(label) = &query.label {
+                        <h1 class="exercise-label">{ label }</h1>
+                    }
+                    <ExerciseFigure kind={*kind} text={text.clone()} is_practice={*is_practice} />
+                </>
+            }
         }
         View::Typed(sheet) => html! { <Editor key={sheet.kind.id()} sheet={sheet.clone()} {on_change} /> },
         View::Import => html! { <Lazy<HistoryImport> /> },

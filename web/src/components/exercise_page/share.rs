@@ -8,7 +8,7 @@ use crate::navigation::location;
 use crate::state::{Notice, NoticeAction, TaskHandle, use_dispatcher, use_task};
 use crate::ui::{Menu, dom, menu_item};
 use crate::worker::jobs::ExportExercise;
-use playground_exercise::Evidence;
+use playground_exercise::{Evidence, setting};
 use playground_export::Format;
 use playground_export::html::escape;
 use web_sys::Url;
@@ -101,5 +101,8 @@ fn escape_line(line: &str) -> String {
 /// Returns the block for a lesson. If a pasted text has a fence of backticks, the block's own fence has tildes.
 fn block(sheet: &Sheet) -> String {
     let fence = if sheet.text.contains("```") { "~~~" } else { "```" };
-    format!("{fence}exercise-{}\n{}\n{fence}\n", sheet.kind.id(), sheet.text.trim_end())
+    // Without an `ask:` line, only its points make the block a question.
+    let is_unmarked = sheet.is_practice && sheet.text.lines().all(|line| setting(line, "ask").is_none());
+    let points = if is_unmarked { "\npoints: 1" } else { "" };
+    format!("{fence}exercise-{}\n{}{points}\n{fence}\n", sheet.kind.id(), sheet.text.trim_end())
 }

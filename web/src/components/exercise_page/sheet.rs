@@ -6,6 +6,7 @@ use crate::state::{Drafts, use_drafts, use_query};
 use crate::ui::dom;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
+use playground_exercise::generate::{self, Level};
 use playground_exercise::{Kind, Link};
 use std::sync::atomic::{AtomicBool, Ordering};
 use yew::prelude::*;
@@ -36,6 +37,13 @@ pub(super) struct Sheet {
 }
 
 impl Sheet {
+    /// Returns a random question with the usual topics of its level.
+    pub(super) fn random(kind: Kind, level: Level) -> Self {
+        let text =
+            generate::question(kind, level, "", getrandom::u64().unwrap_or(1)).expect("no topic is named");
+        Self { kind, text, is_practice: true }
+    }
+
     /// Returns the fragment of the exercise's link; `None` if its text is too long.
     pub(super) fn fragment(&self) -> Option<String> {
         Link::new(self.kind, Some(self.text.clone()), self.is_practice).fragment()
@@ -113,7 +121,9 @@ fn open_address(drafts: &Drafts, is_embedded: bool) -> View {
     let sheet = kept::shown_at_address(drafts, kind)
         .filter(|_| is_reload)
         .or(text.map(|text| Sheet { kind, text, is_practice }))
-        .unwrap_or_else(|| kept::latest(drafts, kind));
+        .unwrap_or_else(|| {
+            if is_practice { Sheet::random(kind, Level::default()) } else { kept::latest(drafts, kind) }
+        });
     if !is_embedded {
         kept::show(drafts, &sheet);
     }

@@ -4,8 +4,7 @@ use super::sheet::Sheet;
 use crate::components::exercise::practice;
 use crate::state::Drafts;
 use playground_exercise::Kind;
-use playground_exercise::diagram::{letter, lettered};
-use playground_exercise::practice::clock_title;
+use playground_exercise::diagram::{clock_title, letter, lettered};
 use serde::Deserialize;
 
 const PROCESSES: [&str; 3] = ["p1", "p2", "p3"];

@@ -1,7 +1,7 @@
 //! The modal dialogs.
 
 use crate::components::catalogue::Catalogue;
-use crate::components::course::{LessonEditor, Marking, SetHomework};
+use crate::components::course::{LessonEditor, Marking, PrintSheets, SetHomework};
 use crate::components::help::Help;
 use crate::components::lazy::Lazy;
 use crate::components::pair::CompareChoices;
@@ -51,6 +51,7 @@ pub(super) fn Dialogs() -> Html {
         Some(DialogKind::Search) => ("Search the site", html! { <SiteSearch /> }),
         Some(DialogKind::LessonEditor) => ("Write a lesson", html! { <Lazy<LessonEditor> /> }),
         Some(DialogKind::Homework) => ("Set as homework", html! { <Lazy<SetHomework> /> }),
+        Some(DialogKind::Sheets) => ("Print sheets and keys", html! { <Lazy<PrintSheets> /> }),
         Some(DialogKind::Marking) => ("Mark homework", html! { <Lazy<Marking> /> }),
     };
     html! { <Dialog {title} on_close={dispatcher.callback(LayoutAction::CloseDialog)}>{ content }</Dialog> }

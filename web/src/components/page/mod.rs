@@ -27,6 +27,7 @@ use super::keyboard::{use_keyboard_shortcuts, use_search_shortcut};
 use super::recording::RecordingPage;
 use crate::components::lazy::Lazy;
 use crate::navigation::{self, Index};
+use crate::playback::lesson::LessonState;
 use crate::state::{DialogKind, is_compact, use_dispatcher, use_layout, use_query, use_run};
 use compact::{CompactFigure, TitleRow};
 use dialogs::{Dialogs, PauseWhileHidden};
@@ -35,7 +36,7 @@ use footer::Footer;
 use front::FrontPage;
 use header::Header;
 use lab::LabPage;
-use lesson::{LessonCard, LoadingPage};
+use lesson::{LessonCard, LoadingPage, SheetPage};
 use notices::NoticeList;
 use present::PresentPage;
 use printed::Printed;
@@ -61,12 +62,14 @@ pub fn Page() -> Html {
     }
 }
 
-/// The front page stays behind the catalogue, and gives way to a lesson that is being opened and to the editor.
+/// The front page stays behind the catalogue, and gives way to a lesson that is being opened, to a sheet and to the editor.
 #[component]
 fn FrontOrRunPage() -> Html {
     let (run, layout) = (use_run(), use_layout());
     let is_addressed = || navigation::front::is_in_address() || layout.dialog == Some(DialogKind::Catalogue);
-    if run.is_front() && run.lesson_loading.is_none() && is_addressed() {
+    if run.lesson_loading.is_none() && run.shown_lesson().is_some_and(LessonState::shows_sheet) {
+        html! { <Lazy<SheetPage> /> }
+    } else if run.is_front() && run.lesson_loading.is_none() && is_addressed() {
         html! { <FrontPage /> }
     } else {
         html! { <RunPage /> }

@@ -3,12 +3,12 @@
 //! Render each of them as `<Lazy<Name> />`. Any other use from outside its part would put its code into the caller's download.
 
 use super::lab::LabPage;
-use super::lesson::LessonCard;
+use super::lesson::{LessonCard, SheetPage};
 use super::present::PresentPage;
 use crate::components::catalogue::Catalogue;
 use crate::components::controls::Chooser;
-use crate::components::course::{CourseIndex, LessonEditor, Marking, SetHomework};
-use crate::components::exercise::ExerciseFigure;
+use crate::components::course::{CourseIndex, LessonEditor, Marking, PrintSheets, SetHomework};
+use crate::components::exercise::{ExerciseFigure, LessonQuestion};
 use crate::components::exercise_page::ExercisePage;
 use crate::components::inspector::{ClosableVerdicts, EventList, PropertyList, SelectionDetails};
 use crate::components::lazy::{InPart, register};
@@ -44,15 +44,15 @@ parts! {
     course: CourseIndex;
     diagram: FullDiagram;
     editor: ProgramTool, DebuggerPicture, LabPage;
-    exercise: ExercisePage, ExerciseFigure;
+    exercise: ExercisePage, ExerciseFigure, LessonQuestion;
     history: HistoryTool, HistoryImport;
     inspector: SelectionDetails, PropertyList, ClosableVerdicts, EventList, Chooser;
-    lessons: LessonCard => register_lessons;
+    lessons: LessonCard, SheetPage => register_lessons;
     measures: MeasuresTool;
     pairs: PairStage, CompareChoices;
     recording: RecordingViewer;
     search: SearchTool, ScrubberCurve;
     share: SharePanel;
     slides: PresentPage => register_slides;
-    teaching: LessonEditor, Marking, SetHomework;
+    teaching: LessonEditor, Marking, PrintSheets, SetHomework;
 }

@@ -13,5 +13,5 @@ pub use history::{HistoryImport, HistoryTool};
 pub use kept::ToolStates;
 pub use measures::MeasuresTool;
 pub use search::SearchTool;
-pub(crate) use share::save_export;
 pub use share::{SaveAsHtml, SharePanel};
+pub(crate) use share::{save_export, save_file};

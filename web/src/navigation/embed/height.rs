@@ -53,11 +53,11 @@ const MEASURING: &str = "data-measuring";
 
 /// Returns the height of the content in CSS pixels; `None` while nothing is laid out, as in a hidden frame.
 pub(super) fn content_height_px() -> Option<i32> {
-    let layout = dom::document().query_selector(".layout, .exercise-frame").ok()??;
+    let layout = dom::document().query_selector(".layout, .exercise-frame, .sheet-page").ok()??;
     if layout.client_width() == 0 {
         return None;
     }
-    if layout.class_list().contains("exercise-frame") {
+    if !layout.class_list().contains("layout") {
         return Some(layout.get_bounding_client_rect().height().ceil() as i32);
     }
     if !layout.has_attribute("data-embed") && !layout.has_attribute("data-tour") {

@@ -30,6 +30,20 @@ pub enum ReaderResult {
         /// The link to hand in.
         link: String,
     },
+    /// The reader has checked the answers to a question, or has given all of them in homework.
+    Question {
+        /// The question's id in its lesson.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        id: Option<String>,
+        /// The number of right answers; `None` in homework, which reveals no verdict.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        right: Option<u32>,
+        /// The number of answers that the question asks for.
+        total: u32,
+        /// The link that hands in the lesson's answers.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        link: Option<String>,
+    },
     /// The reader has reached a lesson's last page.
     Lesson {
         /// The lesson's title.

@@ -185,9 +185,33 @@ impl LessonState {
         self.progress.page + 1 == self.lesson.pages.len()
     }
 
-    /// Returns whether the student has reached the last page with a solved task.
+    /// Returns whether the student has reached the last page with something to hand in.
     pub fn is_ready_to_hand_in(&self) -> bool {
-        self.is_on_last_page() && self.passed_tasks() > 0
+        self.is_on_last_page() && self.has_answers()
+    }
+
+    /// Returns whether the student has solved a task, or begun a question.
+    pub fn has_answers(&self) -> bool {
+        self.passed_tasks() + self.begun_questions() > 0
+    }
+
+    /// Returns whether the page shows no run: the lesson is a sheet, or the page has the questions of homework.
+    pub fn shows_sheet(&self) -> bool {
+        self.lesson.is_sheet()
+            || self.lesson.is_homework && self.is_on_last_page() && self.lesson.questions().next().is_some()
+    }
+
+    /// Returns the number of questions with at least one answer.
+    pub fn begun_questions(&self) -> usize {
+        self.lesson.questions().filter(|question| self.progress.answered_parts(question) > 0).count()
+    }
+
+    /// Returns the number of questions with an answer to every part.
+    pub fn answered_questions(&self) -> usize {
+        self.lesson
+            .questions()
+            .filter(|question| self.progress.answered_parts(question) == question.part_count)
+            .count()
     }
 
     /// Returns the prediction of a page, with the student's answer if there is one.

@@ -65,7 +65,7 @@ impl ProgressStore {
 
     /// Returns whether `progress` differs from the saved progress in more than the current page.
     pub(super) fn has_new_work(&self, progress: &Progress) -> bool {
-        progress.pages != self.saved.pages
+        progress.has_other_work(&self.saved)
     }
 
     /// Merges the changes since the last call into the record, and stores the status that the course's index shows.

@@ -105,6 +105,15 @@ pub enum RunAction {
     Guide(GuideAction),
     /// Does something that only a lesson offers.
     Lesson(LessonAction),
+    /// Records the student's answer to a part of a lesson's question.
+    Answer {
+        /// The question's id.
+        question: String,
+        /// The index of the part.
+        part: usize,
+        /// The answer as it was typed or chosen.
+        answer: String,
+    },
     /// The loading of a lesson has come further.
     LessonLoad(LoadEvent),
     /// Stops loading a lesson, or closes the message that says why it cannot be opened.

@@ -105,7 +105,7 @@ pub(super) struct Loader {
     pub(super) arrival: Arrival,
     /// The index of the page from which the lesson will be presented; `None` if the lesson opens for a student.
     pub(super) presented_page: Option<usize>,
-    /// Whether the lesson has passed its check, and is not homework.
+    /// Whether the lesson has passed its check, and is neither homework nor a sheet.
     pub(super) is_presentable: bool,
     /// The address that is being fetched, or whose fetch has failed.
     address: Option<String>,
@@ -275,6 +275,11 @@ impl Loader {
         };
         let part = if self.presented_page.is_some() { parts::SLIDES } else { parts::LESSONS };
         let downloads = Downloads::of_lesson(lesson).with_part(part);
+        let downloads = if lesson.questions().next().is_some() {
+            downloads.with_part(parts::EXERCISE)
+        } else {
+            downloads
+        };
         if lesson.lab.is_some() {
             downloads.with_part(parts::EDITOR).with_part(parts::PROGRAMS)
         } else {
@@ -296,7 +301,7 @@ impl Loader {
     fn on_checked(&mut self, report: VariantReport) -> Option<(Lesson, LessonSource)> {
         let Checked { lesson, mut diagnostics } = report.checked;
         let source = LessonSource { markdown: report.markdown.into(), ..self.source.take()? };
-        self.is_presentable = lesson.as_ref().is_some_and(|lesson| !lesson.is_homework);
+        self.is_presentable = lesson.as_ref().is_some_and(|lesson| !lesson.is_homework && !lesson.is_sheet());
         let is_own = self.presented_page.is_none()
             && source.page.is_none()
             && !self.arrival.is_handed_in()

@@ -22,8 +22,7 @@ pub(super) fn download(address: &str) -> impl Future<Output = Option<Prechecked>
 pub(super) fn open(prechecked: Prechecked, bytes: &[u8]) -> Option<(&str, Lesson)> {
     let markdown = str::from_utf8(bytes).ok()?;
     let lesson = prechecked.into_lesson(markdown)?;
-    let has_systems =
-        lesson.pages.iter().flat_map(|page| page.run.systems()).all(|slug| Listing::find(slug).is_some());
+    let has_systems = lesson.systems().all(|slug| Listing::find(slug).is_some());
     has_systems.then_some((markdown, lesson))
 }
 

@@ -18,7 +18,7 @@ pub mod variant;
 pub use history::{CheckHistory, CheckImport};
 pub use likelihood::MeasureCurve;
 pub use module::TestModule;
-pub use playground_export::{Export, ExportSlides};
+pub use playground_export::{Export, ExportSheets, ExportSlides};
 pub use playground_service::check::Check as TestProgram;
 pub use playground_service::explore::Explore;
 pub use playground_service::find::Find;
@@ -35,6 +35,7 @@ use super::viewport::{DiagramDrawing, Viewport};
 use crate::navigation::TextError;
 use crate::protocols;
 use link::{recipe_of, session_of};
+use playground_course::homework;
 use playground_course::lesson::{self, Checked};
 use playground_engine::internal::{Completer, Completion};
 use playground_engine::recipe::Recipe;
@@ -114,6 +115,7 @@ jobs! {
     export_jobs {
         tasks {
             Export;
+            ExportSheets;
             ExportSlides;
         }
         calls {
@@ -125,6 +127,11 @@ jobs! {
     grading_jobs {
         tasks {
             Grading;
+        }
+        calls {
+            /// Reads the students of a roster, or says why it cannot be read.
+            ReadRoster(homework::File) -> Result<Vec<(lesson::StudentId, homework::Student)>, String>, () =
+                |file, _| Ok(homework::read_students(&file));
         }
     }
     history_jobs {

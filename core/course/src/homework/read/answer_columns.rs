@@ -107,7 +107,12 @@ impl Survey<'_> {
 
     /// Returns the number of different runs in a column.
     fn run_count(&self, column: usize) -> usize {
-        self.links[column].iter().filter_map(|link| link.run()).collect::<HashSet<_>>().len()
+        self.links[column]
+            .iter()
+            .filter(|link| link.is_work())
+            .map(|link| &link.target)
+            .collect::<HashSet<_>>()
+            .len()
     }
 
     /// Returns whether the headings are like “Response 1” and “Response 2”.

@@ -21,12 +21,14 @@ mod workbook;
 
 use super::input::{File, Input, Refusal, Source, check_folder_size};
 use super::label::label;
-use super::list::AnswerList;
-use super::{FILE_BYTES_MAX, ROW_LINKS_MAX};
+use super::list::{AnswerList, Student};
+use super::{FILE_BYTES_MAX, ROW_LINKS_MAX, ids};
+use crate::lesson::StudentId;
 use archive::Archive;
 use playground_engine::entry::SystemName;
 use sheet::Sheet;
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use table::Table;
 
 /// What a file or folder turns out to hold.
@@ -96,6 +98,33 @@ pub(super) fn read_files(input: &Input) -> Result<AnswerList, String> {
         ));
     }
     with_roster(&[], list, input)
+}
+
+/// Reads the students of a roster, each with the id that selects the variant: the student number, or else the email address or the name.
+///
+/// # Errors
+/// The file cannot be read, has no student, or has two rows with one id. The error is a clause.
+pub fn read_students(File { name, bytes }: &File) -> Result<Vec<(StudentId, Student)>, String> {
+    let list = read_roster(&[], bytes).map_err(|why| format!("“{name}” {why}"))?;
+    let (mut students, mut lines) = (vec![], BTreeMap::new());
+    for row in &list.submissions {
+        let Student { name: student_name, id, email } = &row.student;
+        let number = list.number_field.and_then(|column| row.fields.get(column));
+        let cell = number.or_else(|| [id, email, student_name].into_iter().find(|cell| !cell.is_empty()));
+        let place = format!("“{name}”, line {}", row.line);
+        let id = cell
+            .and_then(|cell| ids::in_cell(cell))
+            .ok_or_else(|| format!("{place}: wanted the student's id"))?;
+        if let Some(line) = lines.insert(id.clone(), row.line) {
+            return Err(format!("{place}: the id {id} is also in line {line}"));
+        }
+        students.push((id, row.student.clone()));
+    }
+    if students.is_empty() {
+        Err(format!("“{name}” has no students: wanted one row for each"))
+    } else {
+        Ok(students)
+    }
 }
 
 fn with_roster(systems: &[SystemName], list: AnswerList, input: &Input) -> Result<AnswerList, String> {

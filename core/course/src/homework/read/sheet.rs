@@ -115,7 +115,7 @@ impl Sheet {
             // A cell that holds the id in the row's link is no answer, even if it looks like a damaged link.
             if let Some(id) = links.iter().flat_map(|(_, own)| own).find_map(|link| link.student.clone()) {
                 let is_id = |column: usize| StudentId::parse(&cells[column.min(last)]).as_ref() == Ok(&id);
-                links.retain(|(column, own)| !is_id(*column) || own.iter().any(|link| link.run().is_some()));
+                links.retain(|(column, own)| !is_id(*column) || own.iter().any(Link::is_work));
             }
             let is_above_header = header.is_some_and(|header| *line < header.line);
             let is_summary = !cells.as_slice().contains(char::is_alphanumeric)

@@ -102,7 +102,7 @@ fn the_totals_keep_the_grades_in_any_roster() {
         let results = with_roster("ID number,Link\n1001,$1", &roster);
         assert_eq!(
             Vec::from_iter(results.marks.iter().map(|mark| mark.total())),
-            [Some(1), None, None, Some(0)],
+            [Some(1.into()), None, None, Some(0.into())],
             "{heading}"
         );
     }
@@ -125,7 +125,7 @@ fn a_student_who_types_a_classmates_id_changes_neither_grade() {
     let totals = results.marks.iter().map(|mark| (mark.student.name.as_str(), mark.total()));
     assert_eq!(
         Vec::from_iter(totals),
-        [("Ann Lee", Some(1)), ("Cy Do", Some(1)), ("Ann Lee", None), ("Bob Roy", None)]
+        [("Ann Lee", Some(1.into())), ("Cy Do", Some(1.into())), ("Ann Lee", None), ("Bob Roy", None)]
     );
     let warnings = results.warnings.concat();
     assert!(

@@ -47,7 +47,7 @@ fn check_marks(class: &[(&str, String)], input: &Input) {
     let owner = |id: &str| StudentId::parse(id).map(|id| id.to_string());
     let mut marks =
         Vec::from_iter(results.marks.iter().map(|mark| (owner(mark.student.label()), mark.total())));
-    let mut wanted = Vec::from_iter(class.iter().map(|(id, _)| (owner(id), Some(1))));
+    let mut wanted = Vec::from_iter(class.iter().map(|(id, _)| (owner(id), Some(1.into()))));
     marks.sort();
     wanted.sort();
     assert_eq!(marks, wanted, "{}", input.answers.name());

@@ -6,6 +6,7 @@ mod grading;
 mod ids;
 mod links;
 mod overview;
+mod questions;
 mod shapes;
 
 use super::{Answer, Assignment, Input, Plan, Refusal, Replayer, Results, Verdict};

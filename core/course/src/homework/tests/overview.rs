@@ -48,7 +48,7 @@ fn each_student_has_a_status_in_every_task() {
             "not graded | not graded"
         ]
     );
-    assert_eq!(TaskStatus::ALL.map(|status| results.count_students(status, 0)), [1, 0, 2, 1]);
+    assert_eq!(TaskStatus::ALL.map(|status| results.count_students(status, 0)), [1, 0, 0, 2, 1]);
     assert_eq!(results.class_heading(), "1 of 4 students passed every task");
     assert_eq!(
         results.class_csv("#").lines().nth(2).unwrap(),
@@ -94,7 +94,7 @@ fn editing_a_link_changes_neither_the_tasks_nor_the_variant_of_homework() {
         format!("Name,ID number,Link\nA,1001,{right}\nB,1002,{copied}\nC,1003,{plain}\nD,1004,{easier}");
     let results = grade_against(&homework(), None, list);
     let totals: Vec<_> = results.marks.iter().map(|mark| mark.total()).collect();
-    assert_eq!(totals, [2, 0, 0, 0].map(Some));
+    assert_eq!(totals, [2, 0, 0, 0].map(|points| Some(points.into())));
     assert_eq!(
         results.warnings[0],
         "Check 1 student who handed in a link for another lesson or other homework: D."
@@ -118,7 +118,7 @@ fn the_plain_lesson_is_refused_for_answers_to_homework() {
 fn bare_links_to_homework_are_credited_to_the_ids_in_them() {
     let results = grade_against(&homework(), None, ["1001", "1002", "1001"].map(hand_in).join("\n"));
     let marks: Vec<_> = results.marks.iter().map(|mark| (mark.student.label(), mark.total())).collect();
-    assert_eq!(marks, [("1001", Some(2)), ("1002", Some(2))]);
+    assert_eq!(marks, [("1001", Some(2.into())), ("1002", Some(2.into()))]);
 }
 
 #[test]
@@ -151,7 +151,7 @@ fn a_task_lost_to_a_cut_fails_with_a_warning_and_the_total_stays() {
     for end in link.find("/b/").unwrap()..link.len() {
         let results = grade_against(LESSON, None, format!("Name,Link\nA,{}", &link[..end]));
         assert_eq!(class(&results), ["passed | failed"]);
-        assert_eq!(results.marks[0].total(), Some(1));
+        assert_eq!(results.marks[0].total(), Some(1.into()));
         assert!(results.warnings[0].ends_with("(a form's field may be too short): A."));
     }
 }

@@ -68,7 +68,7 @@ fn is_named(results: &Results, mark: &Mark) -> bool {
 fn a_students_own_link_gets_its_mark_under_that_students_id() {
     each_class(&hand_in("1003", "t.md"), |results, case| {
         let marks = results.marks.iter().map(|mark| (mark.student.id.trim_start_matches('#'), mark.total()));
-        assert_eq!(Vec::from_iter(marks), ["1001", "1002", "1003"].map(|id| (id, Some(1))), "{case}");
+        assert_eq!(Vec::from_iter(marks), ["1001", "1002", "1003"].map(|id| (id, Some(1.into()))), "{case}");
         assert!(results.warnings.is_empty(), "{case}");
     });
 }
@@ -78,10 +78,10 @@ fn a_copier_gets_neither_the_points_nor_the_id() {
     each_class(&hand_in("1001", "t.md"), |results, case| {
         let carl = &results.marks[2];
         assert!(
-            carl.total() != Some(1) && !carl.student.id.contains("1001") && is_named(results, carl),
+            carl.total() != Some(1.into()) && !carl.student.id.contains("1001") && is_named(results, carl),
             "{case}"
         );
-        assert!(results.marks[0].total() == Some(1) || is_named(results, &results.marks[0]), "{case}");
+        assert!(results.marks[0].total() == Some(1.into()) || is_named(results, &results.marks[0]), "{case}");
         assert!(
             results.totals_csv().lines().nth(3).unwrap().contains("the link names the id 1001"),
             "{case}"
@@ -99,7 +99,7 @@ fn whatever_holds_no_run_names_its_student() {
         ("https://drive.example/file/7", true),
     ] {
         each_class(third, |results, case| {
-            assert_eq!([results.marks[0].total(), results.marks[1].total()], [Some(1); 2], "{case}");
+            assert_eq!([results.marks[0].total(), results.marks[1].total()], [Some(1.into()); 2], "{case}");
             assert!(is_named(results, &results.marks[2]), "{case}");
             assert!(is_graded || results.marks[2].total().is_none(), "{case}");
         });
@@ -116,7 +116,7 @@ fn text_and_a_misplaced_link_are_reported_but_an_empty_cell_is_not() {
 fn lines_with_and_without_a_comma_are_one_list() {
     let list = format!("1001, {}\n1002 {}\n1003", hand_in("1001", "t.md"), hand_in("1002", "t.md"));
     let results = grade_against(&homework(), None, list);
-    assert_eq!(owners(&results), [" [1001] Some(1)", " [1002] Some(1)", " [1003] Some(0)"]);
+    assert_eq!(owners(&results), [" [1001] Some(1.into())", " [1002] Some(1.into())", " [1003] Some(0)"]);
     assert_eq!(results.warnings, [""; 0]);
 }
 
@@ -155,7 +155,7 @@ fn the_ids_in_the_links_can_be_chosen_if_no_column_has_them() {
     let id_column = choice.options.last().map(|option| option.number.to_string());
     assert_eq!(
         plan(&homework(), None, &Input { id_column, ..input }).unwrap().grade().marks[0].total(),
-        Some(1)
+        Some(1.into())
     );
 }
 
@@ -164,5 +164,5 @@ fn the_chosen_column_of_a_roster_finds_the_students() {
     let roster = Some(File { name: "r.csv".into(), bytes: "Name,Kennung\nAnn,ann".into() });
     let list = format!("Username,Link\nann,{}", hand_in("ann", "t.md"));
     let input = Input { roster, id_column: Some("Kennung".into()), ..Input::of_file("a.csv", list) };
-    assert_eq!(plan(&homework(), None, &input).unwrap().grade().marks[0].total(), Some(1));
+    assert_eq!(plan(&homework(), None, &input).unwrap().grade().marks[0].total(), Some(1.into()));
 }

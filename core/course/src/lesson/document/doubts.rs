@@ -53,7 +53,9 @@ pub(super) fn find(source: &Source, blocks: &[Block]) -> Vec<Diagnostic> {
             .filter(|title| has_comment(title))
             .map(|_| Position::START.warning(HIDDEN)),
     );
-    doubts.extend(blocks.iter().filter(|block| !block.kind.is_code()).filter_map(in_block));
+    doubts.extend(
+        blocks.iter().filter(|block| !block.kind.is_code() && !block.kind.is_question()).filter_map(in_block),
+    );
     doubts.extend(blocks.iter().filter_map(|block| lab_doubts::in_code(block, blocks)));
     doubts.sort_by_key(|doubt| (doubt.line, doubt.column));
     doubts.truncate(WARNINGS_MAX);

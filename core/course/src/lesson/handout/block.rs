@@ -5,6 +5,7 @@ use crate::lesson::diagnostic::Diagnostic;
 use crate::lesson::fence::BlockKind;
 use crate::lesson::fields::{Fields, LineKind};
 use playground_engine::script::without_comment;
+use playground_exercise::without_note;
 
 /// Keys whose value is no run language, so that `#` begins no comment in it.
 const VERBATIM_KEYS: [&str; 9] =
@@ -16,6 +17,9 @@ const VERBATIM_KEYS: [&str; 9] =
 pub(super) fn lines_for_students(block: &Block) -> Result<Vec<String>, Diagnostic> {
     if block.kind.is_code() {
         return Ok(block.text.lines().map(String::from).collect());
+    }
+    if block.kind.is_question() {
+        return Ok(block.text.lines().map(|line| without_note(line).into()).collect());
     }
     let fields = Fields::read(block)?;
     let solution = fields.optional("solution")?.map(|field| field.position);

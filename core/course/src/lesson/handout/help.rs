@@ -11,6 +11,8 @@ use std::ops::Range;
 /// `copy` must come from [`without_solutions`](super::without_solutions).
 pub(in crate::lesson) fn without_help(copy: &str, has_hints: bool) -> Result<String, Diagnostic> {
     let blocks = document::split(copy, Braced::Played)?.blocks;
+    let questions = question_lines(copy, &blocks);
+    let blocks = Vec::from_iter(blocks.into_iter().filter(|block| !block.kind.is_question()));
     let mut hints = vec![];
     let mut explanations = vec![];
     for (index, task) in blocks.iter().enumerate().filter(|(_, block)| block.kind == BlockKind::Task) {
@@ -21,7 +23,8 @@ pub(in crate::lesson) fn without_help(copy: &str, has_hints: bool) -> Result<Str
     }
     let mut text = String::new();
     for (number, line) in (1..).zip(copy.split_inclusive('\n')) {
-        match explanations.iter().find(|lines| lines.contains(&number)) {
+        let is_question = questions.iter().any(|lines| lines.contains(&number));
+        match explanations.iter().find(|lines| lines.contains(&number) && !is_question) {
             // A blank line stays between two blocks.
             Some(lines) if lines.end == number + 1 => text.push('\n'),
             None if !hints.contains(&number) => text += line,
@@ -29,6 +32,20 @@ pub(in crate::lesson) fn without_help(copy: &str, has_hints: bool) -> Result<Str
         }
     }
     Ok(text)
+}
+
+/// Returns the numbers of each question's lines. They begin at its heading, if it has one.
+fn question_lines(copy: &str, blocks: &[Block]) -> Vec<Range<u32>> {
+    let headings = Vec::from_iter(
+        (1..).zip(copy.lines()).filter(|(_, line)| line.starts_with('#')).map(|(number, _)| number),
+    );
+    let starts = std::iter::once(1).chain(blocks.iter().map(Block::line_after));
+    let questions = starts.zip(blocks).filter(|(_, block)| block.kind.is_question());
+    let lines = |(start, block): (u32, &Block)| {
+        let heading = headings.iter().rfind(|number| (start..block.position.line).contains(number));
+        *heading.unwrap_or(&block.position.line)..block.line_after()
+    };
+    questions.map(lines).collect()
 }
 
 /// Returns the numbers of the lines that hold the hints of `task`.

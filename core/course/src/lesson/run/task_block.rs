@@ -8,6 +8,7 @@ use crate::lesson::diagnostic::{Diagnostic, Position, Severity, quoted};
 use crate::lesson::faults::first_faults;
 use crate::lesson::fields::{Field, Fields};
 use crate::lesson::grader::{GoalStatus, Grade, Grader, Problem, truncated};
+use crate::lesson::prose::plain_line;
 use crate::lesson::task::{self, Loss, Protection, Solution, Task};
 use crate::slides::describe_actions;
 use playground_analysis::search::unseen_negations;
@@ -42,7 +43,7 @@ impl LessonRun {
         let mut task = Task {
             id: fields.optional("id")?.map_or_else(|| Ok((ids.len() + 1).to_string()), task::read_id)?,
             line: block.position.line,
-            question: fields.required("question")?.value.clone(),
+            question: plain_line(&fields.required("question")?.value),
             goal: goal.value.clone(),
             lasts: fields.optional("lasts")?.map(|field| field.value.trim_start_matches("for ").into()),
             points: fields.optional("points")?.map_or(Ok(1), task::read_points)?,
@@ -55,7 +56,7 @@ impl LessonRun {
                 .map(|field| task::read_allowed(field, self.session.meta()))
                 .transpose()?,
             excluded: vec![],
-            hints: fields.all("hint").map(|hint| hint.value.clone()).collect(),
+            hints: fields.all("hint").map(|hint| plain_line(&hint.value)).collect(),
             losses: vec![],
             protection: fields.optional("protection")?.map(|field| self.protection(field)).transpose()?,
             solution: None,

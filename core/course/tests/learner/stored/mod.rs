@@ -31,7 +31,7 @@ pub(crate) fn check_stored_work(file: &str, markdown: &str, lesson: &Lesson) {
                 assert_eq!(rules_of(task, markdown), rules, "{file}: the rules of task {id}");
                 let answers = Answers(vec![(id.into(), answer.into())]);
                 let is_passed =
-                    |lesson| Progress::of_answers(catalogue(), lesson, &answers).answers() == answers;
+                    |lesson| Progress::of_answers(catalogue(), lesson, &answers).answers(lesson) == answers;
                 if !lesson.has_corrected_system {
                     assert_eq!(unstated_link(&task.start), start, "{file}: the start of task {id}");
                     assert!(is_passed(lesson), "{file}: the answer to task {id}");
@@ -62,7 +62,7 @@ pub(crate) fn check_stored_work(file: &str, markdown: &str, lesson: &Lesson) {
                     "{file}: homework {id}"
                 );
                 assert!(
-                    Progress::of_answers(catalogue(), &homework, &answers).answers() == answers,
+                    Progress::of_answers(catalogue(), &homework, &answers).answers(&homework) == answers,
                     "{file}: homework {id}"
                 );
             }

@@ -5,7 +5,7 @@ use super::statements::Kind;
 use crate::diagram::{Clocks, Diagram};
 use crate::text::{Cursor, ReadError, names, trimmed};
 
-/// Maximum number of cuts and questions together.
+/// Maximum number of cuts, questions and `align:` lines together.
 const QUESTIONS_MAX: usize = 40;
 /// Maximum value of a Lamport clock before its first event.
 const START_TIME_MAX: u32 = 1_000_000;
@@ -14,14 +14,55 @@ const START_TIME_MAX: u32 = 1_000_000;
 pub(super) fn read(diagram: &mut Diagram, statements: &[(Kind, Cursor<'_>)]) -> Result<(), ReadError> {
     let of_kind =
         |wanted: Kind| statements.iter().filter(move |(kind, _)| *kind == wanted).map(|(_, cursor)| *cursor);
-    if let Some(extra) = of_kind(Kind::Cut).chain(of_kind(Kind::Question)).nth(QUESTIONS_MAX) {
+    if let Some(extra) =
+        of_kind(Kind::Cut).chain(of_kind(Kind::Question)).chain(of_kind(Kind::Aligned)).nth(QUESTIONS_MAX)
+    {
         return Err(extra.place().error(format!("a diagram has at most {QUESTIONS_MAX} cuts and questions")));
     }
     diagram.cuts = of_kind(Kind::Cut).map(|line| read_cut(diagram, line)).collect::<Result<_, _>>()?;
     of_kind(Kind::Question).try_for_each(|line| read_question(diagram, line))?;
     of_kind(Kind::Clocks).try_for_each(|line| read_clocks(diagram, line))?;
     of_kind(Kind::StartTimes).try_for_each(|line| read_start_times(diagram, line))?;
-    Ok(())
+    of_kind(Kind::Aligned).try_for_each(|line| read_aligned(diagram, line))
+}
+
+/// Reads events that are drawn at the same time: `align: a, c, e`.
+fn read_aligned(diagram: &mut Diagram, mut cursor: Cursor<'_>) -> Result<(), ReadError> {
+    let start = cursor.place();
+    cursor.takes(&["align:"]);
+    let mut events = vec![];
+    while !cursor.is_at_end(",.") {
+        cursor.skip(",");
+        events.push(reference(&mut cursor)?.event(diagram)?);
+    }
+    if events.len() < 2 {
+        return Err(start.error("wanted two or more events, as in “align: a, c”"));
+    }
+    diagram.aligned.push(events);
+    if can_align(diagram) {
+        Ok(())
+    } else {
+        Err(start
+            .error("these events cannot be at the same time, because one of them must come before another"))
+    }
+}
+
+/// Returns whether there are times at which each event follows its causes, and aligned events coincide.
+fn can_align(diagram: &Diagram) -> bool {
+    let count = diagram.events.len();
+    let causal = (0..count).flat_map(|event| diagram.causes(event).map(move |cause| (cause, event, 1)));
+    let pairs = diagram.aligned.iter().flat_map(|group| group.windows(2));
+    let links =
+        Vec::from_iter(causal.chain(pairs.flat_map(|pair| [(pair[0], pair[1], 0), (pair[1], pair[0], 0)])));
+    // As in the Bellman–Ford algorithm, times that still rise after this many passes lie on a cycle.
+    let mut times = vec![0; count];
+    (0..=count).any(|_| {
+        let before = times.clone();
+        for &(earlier, later, distance) in &links {
+            times[later] = times[later].max(times[earlier] + distance);
+        }
+        times == before
+    })
 }
 
 /// Reads `cut: (2, 1, 0)`, the last event of each process before the cut as in `cut: b, d`, or all events before the cut.

@@ -21,6 +21,7 @@ pub(super) enum Kind {
     Question,
     Clocks,
     StartTimes,
+    Aligned,
     /// A line of ASCII art, which draws message arrows between the rows of two processes.
     Drawing,
 }
@@ -55,13 +56,13 @@ pub(super) fn of_lines(lines: &[Line]) -> Vec<(Kind, Cursor<'_>)> {
     all
 }
 
-/// Returns whether a line is a cut, a setting of the clocks, or a question such as `a ? b`.
+/// Returns whether a line is a cut, a setting, or a question such as `a ? b`.
 pub(super) fn is_setting(line: &Line) -> bool {
     let is_question = line.text().contains(" ?") && line.cursor().words().len() <= 2;
     match &of_line(line)[..] {
         [(Kind::Question, _)] => is_question,
         [(kind, _)] => {
-            matches!(kind, Kind::Cut | Kind::Clocks | Kind::StartTimes)
+            matches!(kind, Kind::Cut | Kind::Clocks | Kind::StartTimes | Kind::Aligned)
                 && line.text().contains(':')
                 && !line.text().ends_with(':')
         }
@@ -161,6 +162,7 @@ fn kind(statement: Cursor<'_>) -> Kind {
         "cut" => Kind::Cut,
         "clocks" | "time" => Kind::Clocks,
         "start" if text.contains('=') && { statement }.takes(&["start:"]) => Kind::StartTimes,
+        "align" if !text.contains(['>', '→']) && { statement }.takes(&["align:"]) => Kind::Aligned,
         "first" if { statement }.takes(&["first time"]) => Kind::Clocks,
         _ if statement.is_at_end("^v") || !has_name && text.trim_start().starts_with(DRAWN) => Kind::Drawing,
         _ if sentence(statement).is_some() => Kind::Row,

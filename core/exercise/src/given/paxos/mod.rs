@@ -1,6 +1,7 @@
 //! The acceptors of single-decree Paxos: what must be proposed, and what is chosen (Lamport 2001, §2.2).
 
 mod messages;
+mod parts;
 mod questions;
 mod read;
 mod rows;

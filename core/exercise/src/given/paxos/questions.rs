@@ -1,4 +1,4 @@
-//! The answers to single questions about some acceptors: which value a ballot has, and questions of yes or no, which a student can practise.
+//! The answers to single questions about some acceptors: which value a ballot has, and questions of yes or no.
 
 use super::rows::names_marked;
 use super::{Acceptors, Ballot, Choice};
@@ -56,18 +56,22 @@ impl Acceptors {
         Row::new(title, verdict, reason).showing(names_marked(&promisers))
     }
 
-    /// Returns questions that the lines decide. The state must have no flaw.
-    pub(super) fn yes_or_no_rows(&self) -> Vec<Row> {
-        let values = distinct(self.proposals().map(|(.., value)| value));
-        let mut rows = if self.are_replies { vec![] } else { self.chosen_rows(&values) };
+    /// Says which values a new proposer may propose. The state must have no flaw.
+    pub(super) fn may_propose_rows(&self) -> Vec<Row> {
         // An unknown acceptor could report any value.
-        if self.all.iter().all(|own| !own.is_unknown) {
-            rows.extend(values.into_iter().map(Some).chain([None]).map(|value| self.may_propose_row(value)));
+        if self.all.iter().any(|own| own.is_unknown) {
+            return vec![];
         }
-        rows
+        let values = distinct(self.proposals().map(|(.., value)| value));
+        values.into_iter().map(Some).chain([None]).map(|value| self.may_propose_row(value)).collect()
     }
 
-    fn chosen_rows(&self, values: &[&String]) -> Vec<Row> {
+    /// Says which values may have been chosen, unless the lines are only replies. The state must have no flaw.
+    pub(super) fn chosen_rows(&self) -> Vec<Row> {
+        if self.are_replies {
+            return vec![];
+        }
+        let values = distinct(self.proposals().map(|(.., value)| value));
         let Row { reason, evidence, .. } = self.choice_row();
         let (chosen, is_possible) = match self.choice() {
             Choice::Chosen(_) => (self.decision().map(|((_, value), _)| value), true),
@@ -122,7 +126,7 @@ impl Acceptors {
             .playing(self.proposal_run(members, value))
     }
 
-    fn forced_value(&self, members: &[usize]) -> Option<&String> {
+    pub(super) fn forced_value(&self, members: &[usize]) -> Option<&String> {
         self.all[self.binding(members)?].accepted.as_ref().map(|(_, value)| value)
     }
 }

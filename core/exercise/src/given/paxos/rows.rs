@@ -25,36 +25,26 @@ impl Acceptors {
                 accepted.map_or(blank, |(_, value)| Cell::ranked(value, &values)),
             ]
         };
-        let (mut rows, premise) = if self.are_replies {
-            let all = Vec::from_iter(0..self.all.len());
-            let row = self
-                .flaw_row()
-                .filter(|_| self.has_ambiguous_ballot())
-                .unwrap_or_else(|| self.proposal_row(&all));
-            let premise = "The lines are the replies of a majority. To see what is chosen, list all acceptors, with “unknown” for a silent one.";
-            (vec![row], premise.into())
+        let flaw = self.shown_flaw_row();
+        let mut rows = match &flaw {
+            Some(row) => vec![row.clone()],
+            None => {
+                self.asked_rows().into_iter().chain((!self.are_replies).then(|| self.choice_row())).collect()
+            }
+        };
+        rows.extend(self.proposing_majorities().iter().map(|members| self.proposal_row(members)));
+        if flaw.is_none() {
+            rows.extend(self.chosen_rows().into_iter().chain(self.may_propose_rows()));
+        }
+        let premise = if self.are_replies {
+            "The lines are the replies of a majority. To see what is chosen, list all acceptors, with “unknown” for a silent one.".into()
         } else {
-            // The proposer's rule also applies to an impossible state, unless a ballot has two values.
-            let majorities = if self.has_ambiguous_ballot() { vec![] } else { self.majorities() };
-            let first = self.flaw_row().unwrap_or_else(|| self.choice_row());
-            let premise = format!(
+            format!(
                 "The lines are all acceptors, so a majority is {} of {}.",
                 self.majority(),
                 self.all.len()
-            );
-            (
-                [first]
-                    .into_iter()
-                    .chain(majorities.iter().map(|members| self.proposal_row(members)))
-                    .collect(),
-                premise,
             )
         };
-        // Only the row of an impossible state says “no”.
-        if rows[0].holds != Some(false) {
-            rows.splice(..0, self.asked_rows());
-            rows.extend(self.yes_or_no_rows());
-        }
         let mut on_messages = vec![];
         for note in self.all.iter().flat_map(|own| &own.log.notes) {
             if !on_messages.contains(note) {
@@ -83,8 +73,18 @@ impl Acceptors {
         })
     }
 
-    fn flaw_row(&self) -> Option<Row> {
-        let (reason, cells) = self.flaw()?;
+    /// Returns the majorities whose promises a proposer may get. Its rule also applies to an impossible state, unless a ballot has two values.
+    pub(super) fn proposing_majorities(&self) -> Vec<Vec<usize>> {
+        match (self.has_ambiguous_ballot(), self.are_replies) {
+            (true, _) => vec![],
+            (_, true) => vec![Vec::from_iter(0..self.all.len())],
+            _ => self.majorities(),
+        }
+    }
+
+    /// Says why no run leads to this state. Replies alone can only show that a ballot has two values.
+    pub(super) fn shown_flaw_row(&self) -> Option<Row> {
+        let (reason, cells) = self.flaw().filter(|_| !self.are_replies || self.has_ambiguous_ballot())?;
         Some(Row::yes_or_no("Possible in a run", false, reason).showing(Evidence::HarmedCells(cells)))
     }
 
@@ -152,7 +152,7 @@ impl Acceptors {
         Row::new("Chosen", verdict, reason).showing(Evidence::Cells(cells(&members, &[NAME, BALLOT, VALUE])))
     }
 
-    fn proposal_row(&self, members: &[usize]) -> Row {
+    pub(super) fn proposal_row(&self, members: &[usize]) -> Row {
         let binding = self.binding(members);
         let proposal =
             binding.and_then(|index| Some((&self.all[index].name, self.all[index].accepted.as_ref()?)));

@@ -1,5 +1,6 @@
 //! Quorums of replicas that fail independently: how often a quorum is up, and whether quorums overlap.
 
+mod question;
 mod read;
 
 pub use read::read;

@@ -3,6 +3,7 @@
 //! An election that began earlier may have another winner, because its votes were given to other logs.
 
 use crate::given::{Cell, majority_of};
+use crate::question::{Part, Topic};
 use crate::text::listed;
 use crate::{Evidence, Row};
 
@@ -35,6 +36,13 @@ impl Election<'_> {
                 .showing(Evidence::Cells(cells.collect()))
         };
         (0..self.names.len()).map(row).collect()
+    }
+
+    /// Returns the same answers as [`Self::rows`], as the parts of a question.
+    pub(super) fn parts(&self, columns: impl Fn(usize) -> Vec<usize>) -> Vec<Part> {
+        let rows = self.rows(columns).into_iter().zip(self.names);
+        rows.filter_map(|(row, name)| Some(Part::yes_or_no(Topic::Election, row)?.about([name.clone()])))
+            .collect()
     }
 
     /// Returns the servers that may vote for a candidate: those that are up, and whose logs are not more up to date.

@@ -5,12 +5,13 @@ use super::down::Down;
 use super::election::Election;
 use super::read::{HEADING_WORDS, PROSE, SERVERS_MAX, too_many};
 use crate::given::{Cell, GivenState, distinct, members};
+use crate::question::Part;
 use crate::text::{self, Cursor, Line, ReadError, names, table};
 
 const ROW: &str = "“S1: last term 3, last index 7”";
 
-/// Returns the answers; `None` if no row gives only a last entry.
-pub(super) fn read(text: &str) -> Result<Option<GivenState>, ReadError> {
+/// Returns the answers, and the parts of a question about them; `None` if no row gives only a last entry.
+pub(super) fn read(text: &str) -> Result<Option<(GivenState, Vec<Part>)>, ReadError> {
     let all_lines = text::lines(text)?;
     let lines = PROSE.data(table::with_bars(all_lines.clone(), is_heading));
     if columns(&lines).is_none() && !lines.iter().any(|line| row(line.cursor()).is_some()) {
@@ -20,7 +21,7 @@ pub(super) fn read(text: &str) -> Result<Option<GivenState>, ReadError> {
     PROSE.read(text, read_lines).map(Some)
 }
 
-fn read_lines(mut all_lines: Vec<Line>) -> Result<GivenState, ReadError> {
+fn read_lines(mut all_lines: Vec<Line>) -> Result<(GivenState, Vec<Part>), ReadError> {
     let down = Down::take(&mut all_lines)?;
     let (lines, left_out) = PROSE.remove(table::with_bars(all_lines.clone(), is_heading))?;
     let (names, ends) = rows(&lines)?;
@@ -31,12 +32,14 @@ fn read_lines(mut all_lines: Vec<Line>) -> Result<GivenState, ReadError> {
         vec![election.name_cell(server), Cell::ranked(&term.unwrap_or(0), &terms), Cell::plain(index)]
     };
     let note = "The last entries do not show which entries survive, or whether the logs are possible.";
-    Ok(GivenState {
+    let columns = |_| vec![0, 1, 2];
+    let state = GivenState {
         headings: ["", "last term", "last index"].map(String::from).into(),
         table: ends.iter().enumerate().map(cells).collect(),
-        rows: election.rows(|_| vec![0, 1, 2]),
+        rows: election.rows(columns),
         notes: [election.note(), note.into()].into_iter().chain(left_out).collect(),
-    })
+    };
+    Ok((state, election.parts(columns)))
 }
 
 /// The term of a log's last entry, and its index.

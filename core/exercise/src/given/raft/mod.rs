@@ -7,10 +7,12 @@ mod down;
 mod election;
 mod entries;
 mod last_entries;
+mod question;
 mod read;
 mod rows;
 mod runs;
 
+pub(crate) use question::question;
 pub use read::read;
 
 use super::{GivenState, majority_of};
@@ -20,7 +22,7 @@ use election::Election;
 /// Reads whole logs, or only the last entry of each, and answers them.
 pub(crate) fn answer(text: &str) -> Result<GivenState, ReadError> {
     Ok(match last_entries::read(text)? {
-        Some(state) => state,
+        Some((state, _)) => state,
         None => read(text)?.state(),
     })
 }

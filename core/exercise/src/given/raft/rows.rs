@@ -17,7 +17,7 @@ impl Logs {
         let indexes = (0..length).map(|position| self.index(position).to_string());
         let terms = distinct(self.terms.iter().flatten().copied());
         let last_entries = self.last_entries();
-        let election = Election { names: &self.names, last_entries: &last_entries, down: &self.down };
+        let election = self.election(&last_entries);
         let cells = |(server, log): (usize, &Vec<u64>)| {
             let cell = |(position, term): (usize, &u64)| match &self.commands {
                 Some(commands) => Cell { text: commands[server][position].clone(), rank: Some(0) },
@@ -25,21 +25,18 @@ impl Logs {
             };
             [election.name_cell(server)].into_iter().chain(log.iter().enumerate().map(cell)).collect()
         };
-        let elections = election.rows(|voter| vec![0, self.terms[voter].len()]).into_iter().enumerate();
+        let elections = election.rows(|voter| self.last_cells(voter)).into_iter().enumerate();
         let elections =
             elections.map(|(candidate, row)| row.playing(self.election_run(candidate, &self.down)));
         let rows = match self.flaw() {
-            Some(flaw) => [self.flaw_row(flaw)].into_iter().chain(elections).collect(),
-            None => {
-                let reason = "The logs keep these two rules. They may still be impossible for another reason, which is not checked.";
-                let possible = Row::yes_or_no("Terms never fall, and logs match", true, reason.into());
-                self.fate_rows()
-                    .into_iter()
-                    .chain([self.majority_row()])
-                    .chain(elections)
-                    .chain(self.commands.is_none().then_some(possible))
-                    .collect()
-            }
+            Some(_) => self.rules_row().into_iter().chain(elections).collect(),
+            None => self
+                .fate_rows()
+                .into_iter()
+                .chain([self.majority_row()])
+                .chain(elections)
+                .chain(self.rules_row())
+                .collect(),
         };
         let entries = match self.commands {
             Some(_) => "No terms are given, so equal entries are taken to have equal terms.",
@@ -56,6 +53,23 @@ impl Logs {
             rows,
             notes,
         }
+    }
+
+    pub(super) fn election<'a>(&'a self, last_entries: &'a [(Option<u64>, usize)]) -> Election<'a> {
+        Election { names: &self.names, last_entries, down: &self.down }
+    }
+
+    /// Returns the table's columns with a server's name and its last entry.
+    pub(super) fn last_cells(&self, server: usize) -> Vec<usize> {
+        vec![0, self.terms[server].len()]
+    }
+
+    /// Says whether the logs keep Raft's rules; `None` if they have no terms and no flaw.
+    pub(super) fn rules_row(&self) -> Option<Row> {
+        self.flaw().map(|flaw| self.flaw_row(flaw)).or_else(|| {
+            let reason = "The logs keep these two rules. They may still be impossible for another reason, which is not checked.";
+            self.commands.is_none().then(|| Row::yes_or_no("Terms never fall, and logs match", true, reason.into()))
+        })
     }
 
     fn index(&self, position: usize) -> u64 {
@@ -95,7 +109,8 @@ impl Logs {
         Row::yes_or_no(POSSIBLE, false, reason).showing(Evidence::HarmedCells(cells))
     }
 
-    fn fate_rows(&self) -> Vec<Row> {
+    /// Returns the row of the safe entries, and then those of any other entries.
+    pub(super) fn fate_rows(&self) -> Vec<Row> {
         let (mut safe, mut unsafe_cells, mut undecided, mut losses) = (vec![], vec![], vec![], vec![]);
         for (server, log) in self.terms.iter().enumerate() {
             for (position, term) in log.iter().enumerate() {
@@ -161,7 +176,7 @@ impl Logs {
         rows
     }
 
-    fn majority_row(&self) -> Row {
+    pub(super) fn majority_row(&self) -> Row {
         let is_on_majority = |&(server, column): &(usize, usize)| {
             let holders = self.terms.iter().filter(|log| log.starts_with(&self.terms[server][..column]));
             holders.count() >= majority_of(self.terms.len())

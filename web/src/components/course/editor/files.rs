@@ -2,8 +2,8 @@
 
 use super::check::Passed;
 use super::draft::{STARTER, title_of};
-use crate::components::course::BuiltInLesson;
 use crate::components::course::index::LESSON_FILES;
+use crate::components::course::{BuiltInLesson, sheets};
 use crate::components::draft::{Draft, DraftAction, not_stored_warning};
 use crate::components::tools::SaveAsHtml;
 use crate::navigation::location;
@@ -24,11 +24,15 @@ pub(super) struct FileBarProps {
     pub(super) is_current: bool,
     /// Called on a click on *Set as homework*.
     pub(super) on_homework: Callback<MouseEvent>,
+    /// Called on a click on *Print sheets and keys*.
+    pub(super) on_print: Callback<MouseEvent>,
 }
 
 /// The row of buttons that open and save the lesson draft, and the status or error message of the last such action.
 #[component]
-pub(super) fn FileBar(FileBarProps { draft, passed, is_current, on_homework }: &FileBarProps) -> Html {
+pub(super) fn FileBar(
+    FileBarProps { draft, passed, is_current, on_homework, on_print }: &FileBarProps,
+) -> Html {
     let error = use_state_eq(|| None::<String>);
     let has_replaced = use_state_eq(|| false);
     let keeps_help = use_state_eq(|| false);
@@ -81,6 +85,9 @@ pub(super) fn FileBar(FileBarProps { draft, passed, is_current, on_homework }: &
                     disabled_reason={handout.clone().err().map(AttrValue::from)}
                     on_disabled_click={on_refused} />
                 <Button label="Set as homework" onclick={on_homework.clone()} />
+                if current.is_some_and(|passed| passed.lesson.questions().next().is_some()) {
+                    <Button label="Print sheets and keys" onclick={on_print.clone()} />
+                }
                 if let Ok(markdown) = handout {
                     <SaveAsHtml lesson={(AttrValue::from(title.to_owned()), AttrValue::from(markdown))} />
                 }
@@ -116,7 +123,7 @@ fn start_options(earlier: &[String]) -> Vec<SelectOption> {
             format!("{kind} {}: {}", lesson.number(), lesson.short_title()),
         )
     });
-    fixed.into_iter().chain(earlier).chain(course).collect()
+    fixed.into_iter().chain(earlier).chain(sheets::options()).chain(course).collect()
 }
 
 fn restore(text: &str) -> DraftAction {
@@ -124,7 +131,7 @@ fn restore(text: &str) -> DraftAction {
 }
 
 /// Returns a callback that replaces the draft with the text chosen from [`start_options`]:
-/// an earlier draft, a built-in lesson or the starter template.
+/// an earlier draft, a built-in lesson or sheet, or the starter template.
 fn start_from(
     earlier: &Rc<[String]>,
     on_replace: &Callback<Result<DraftAction, String>>,
@@ -146,7 +153,7 @@ fn start_from(
                     on_replace.emit(fetch_text(&lesson.address()).await.map(built_in).ok_or_else(failure));
                 });
             }
-            Some(_) => on_replace.emit(Ok(built_in(STARTER.into()))),
+            Some(_) => on_replace.emit(Ok(built_in(sheets::markdown_of(&value).unwrap_or(STARTER).into()))),
             None => {}
         }
     })

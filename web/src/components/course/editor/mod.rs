@@ -9,8 +9,10 @@ mod slides;
 mod source;
 
 use super::homework::HomeworkForm;
+use super::print::PrintForm;
 use crate::components::draft::{DraftAction, use_draft};
 use crate::components::panel::{ToolPanel, worker_failure};
+use crate::state::DialogKind;
 use crate::ui::Button;
 use check::{Check, use_check};
 use files::FileBar;
@@ -37,16 +39,20 @@ pub fn LessonEditor() -> Html {
     let (check, task) = use_check(draft.text.clone());
     let pane = use_state_eq(|| Pane::Source);
     let on_go_to = use_go_to(&area, pane.setter());
-    let is_setting_homework = use_state_eq(|| false);
-    let show_homework = |is_shown: bool| {
-        let setter = is_setting_homework.setter();
-        Callback::from(move |_: MouseEvent| setter.set(is_shown))
+    let tool = use_state_eq(|| None::<DialogKind>);
+    let show = |wanted: Option<DialogKind>| {
+        let setter = tool.setter();
+        Callback::from(move |_: MouseEvent| setter.set(wanted))
     };
-    if *is_setting_homework {
+    if let Some(tool) = *tool {
         return html! {
-            <ToolPanel id="lesson-editor" class="set-homework" label="Homework">
-                <div class="button-row"><Button label="Back to the editor" onclick={show_homework(false)} /></div>
-                <HomeworkForm markdown={draft.text.clone()} />
+            <ToolPanel id="lesson-editor" class="set-homework" label={if tool == DialogKind::Sheets { "Problem sheets" } else { "Homework" }}>
+                <div class="button-row"><Button label="Back to the editor" onclick={show(None)} /></div>
+                if let Some(passed) = check.passed.as_ref().filter(|_| tool == DialogKind::Sheets) {
+                    <PrintForm lesson={passed.lesson.clone()} />
+                } else {
+                    <HomeworkForm markdown={draft.text.clone()} />
+                }
             </ToolPanel>
         };
     }
@@ -62,7 +68,8 @@ pub fn LessonEditor() -> Html {
     html! {
         <ToolPanel id="lesson-editor" class={classes!("lesson-editor", (*pane == Pane::Preview).then_some("shows-preview"))}
             label="Lesson editor">
-            <FileBar draft={draft.clone()} passed={check.passed.clone()} {is_current} on_homework={show_homework(true)} />
+            <FileBar draft={draft.clone()} passed={check.passed.clone()} {is_current} on_homework={show(Some(DialogKind::Homework))}
+                on_print={show(Some(DialogKind::Sheets))} />
             <div class="editor-tabs">{ tab(Pane::Source, "Markdown") }{ tab(Pane::Preview, "Preview") }</div>
             <div class="editor-source">
                 <InsertBar area={&area} on_edit={&on_edit} />
@@ -121,11 +128,16 @@ fn status(check: &Check, is_done: bool, progress: Option<(usize, usize)>) -> Htm
     parts.extend((warnings > 0).then(|| counted(warnings, "warning")));
     if let Some(passed) = check.passed.as_ref().filter(|_| errors == 0) {
         let lesson = &passed.lesson;
-        if !lesson.pages.is_empty() {
+        if !lesson.pages.is_empty() && !lesson.is_sheet() {
             parts.push(counted(lesson.pages.len(), "page"));
             parts.push(counted(lesson.predictions().count(), "prediction"));
             parts.push(counted(lesson.tasks().count(), "task"));
         }
+        parts.extend(
+            Some(lesson.questions().count())
+                .filter(|count| *count > 0)
+                .map(|count| counted(count, "question")),
+        );
         parts.extend(
             lesson.lab.as_ref().map(|lab| format!("a lab of {}", counted(lab.stages.len(), "stage"))),
         );

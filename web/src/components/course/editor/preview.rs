@@ -48,7 +48,7 @@ pub(super) fn Preview(PreviewProps { passed, has_errors, on_go_to }: &PreviewPro
                 </div>
                 <div class="prose">{ prose_html(&page.prose, None, language) }</div>
                 { next_html(&page.next, language) }
-                { deck.as_ref().map(|deck| page_slides(deck, index, page)) }
+                { deck.as_ref().filter(|_| !passed.lesson.is_sheet()).map(|deck| page_slides(deck, index, page)) }
             </li>
         }
     };

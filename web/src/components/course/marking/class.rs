@@ -50,6 +50,7 @@ pub(super) fn ClassTable(ResultsProps { results }: &ResultsProps) -> Html {
     let link_prefix = format!("{}#", location::base_url());
     html! {
         <>
+            { missed_questions(results) }
             <div class="marking-controls">
                 <input type="text" aria-label="Find a student" placeholder="Find a student" value={selection.search.clone()} {oninput} />
                 <span class="fine" role="status">{ format!("{} of {} shown.", shown.len(), results.marks.len()) }</span>
@@ -62,7 +63,7 @@ pub(super) fn ClassTable(ResultsProps { results }: &ResultsProps) -> Html {
                             <th scope="col">{ "Student" }</th>
                             <th scope="col">{ "Points" }</th>
                             for (id, _) in &results.tasks {
-                                <th scope="col">{ format!("Task {id}") }</th>
+                                <th scope="col">{ results.name_of(id) }</th>
                             }
                         </tr>
                         <tr>
@@ -84,6 +85,27 @@ pub(super) fn ClassTable(ResultsProps { results }: &ResultsProps) -> Html {
                 <div class="marking-controls"><Button label="Show more" onclick={show_more} /></div>
             }
         </>
+    }
+}
+
+/// Renders the questions by the share of their answers that the class missed, the highest first.
+fn missed_questions(results: &Results) -> Html {
+    let missed = results.missed_questions();
+    html! {
+        if !missed.is_empty() {
+            <table class="marking-missed">
+                <caption>{ "Missed most: the share of answers that were wrong or missing" }</caption>
+                <tbody>
+                    for (id, title, percent) in missed {
+                        <tr>
+                            <th scope="row">{ id }</th>
+                            <td><meter aria-hidden="true" max="100" value={percent.to_string()} />{ format!(" {percent} %") }</td>
+                            <td>{ title }</td>
+                        </tr>
+                    }
+                </tbody>
+            </table>
+        }
     }
 }
 
@@ -138,6 +160,7 @@ fn task_cell(results: &Results, mark: &Mark, task: usize, link_prefix: &str) -> 
     let result = mark.tasks[task];
     let (class, symbol) = match result.status {
         TaskStatus::Passed => (None, "✓ "),
+        TaskStatus::PartlyRight => (None, "◐ "),
         TaskStatus::Failed => (Some("marking-failed"), "✗ "),
         TaskStatus::NotAttempted => (Some("marking-absent"), "– "),
         TaskStatus::NotGraded => (Some("marking-unchecked"), "? "),
@@ -150,7 +173,11 @@ fn task_cell(results: &Results, mark: &Mark, task: usize, link_prefix: &str) -> 
     );
     html! {
         <td {class} data-task={results.tasks[task].0.clone()}>
-            <span class="marking-status"><span aria-hidden="true">{ symbol }</span>{ capitalised(result.status.name()) }</span>
+            <span class="marking-status"><span aria-hidden="true">{ symbol }</span>{ capitalised(result.status.name()) }
+                if let Some(points) = mark.points[task].filter(|_| result.status == TaskStatus::PartlyRight) {
+                    { format!(": {points} of {}", results.tasks[task].1) }
+                }
+            </span>
             if let Some(link) = link {
                 <a href={format!("{link_prefix}{link}")} target="_blank" rel="noopener" aria-label={description}>{ "Open" }</a>
             }

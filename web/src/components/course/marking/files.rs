@@ -48,8 +48,13 @@ async fn open(kind: Kind, files: &[web_sys::File]) -> Result<MarkingAction, Stri
             MarkingAction::SetSource(Some(Source::File(read(&files[0], ARCHIVE_BYTES_MAX).await?)))
         }
         Kind::Folder => MarkingAction::SetSource(Some(read_folder(files).await?)),
-        Kind::Roster => MarkingAction::SetRoster(Some(read(&files[0], ARCHIVE_BYTES_MAX).await?)),
+        Kind::Roster => MarkingAction::SetRoster(Some(read_roster(&files[0]).await?)),
     })
+}
+
+/// Reads the file of a roster. The error is a sentence.
+pub(in crate::components::course) async fn read_roster(file: &web_sys::File) -> Result<File, String> {
+    read(file, ARCHIVE_BYTES_MAX).await
 }
 
 async fn read_folder(chosen: &[web_sys::File]) -> Result<Source, String> {

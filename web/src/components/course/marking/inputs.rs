@@ -64,18 +64,27 @@ fn tasks(lesson: &Assignment, selected: &str, send: &Callback<MarkingAction>) ->
         .tasks
         .iter()
         .map(|task| SelectOption::new(task.id.clone(), format!("Task {}: {}", task.id, task.question)));
-    let options: Vec<_> = std::iter::once(SelectOption::new("", "All tasks")).chain(own).collect();
-    let text = match lesson.tasks.iter().find(|task| task.id == selected || lesson.tasks.len() == 1) {
+    let questions = lesson
+        .questions
+        .iter()
+        .map(|own| SelectOption::new(own.id.clone(), format!("Question {}: {}", own.id, own.title)));
+    let options: Vec<_> =
+        std::iter::once(SelectOption::new("", "All tasks")).chain(own).chain(questions).collect();
+    let count = lesson.ids().count();
+    let text = match lesson.tasks.iter().find(|task| task.id == selected || count == 1) {
         Some(task) if task.is_varied => format!("Each student has a variant, such as: {}", task.question),
         Some(task) => {
             let budget = task.faults_max.map_or("any number".into(), |count| format!("at most {count}"));
             format!("{} Goal: {}. Faults: {budget}.", task.question, task.whole_goal())
         }
+        None if !lesson.questions.is_empty() => {
+            "Each right answer earns an equal share of its question’s points.".into()
+        }
         None => "Each link is graded against the task whose start it continues.".into(),
     };
     html! {
         <>
-            if lesson.tasks.len() > 1 {
+            if count > 1 {
                 <Select label="Task" {options} value={selected.to_owned()} on_change={send.reform(MarkingAction::SetTask)} />
             }
             <p class="fine marking-task">{ text }</p>

@@ -9,6 +9,8 @@ mod results;
 mod state;
 mod table;
 
+pub(super) use files::read_roster;
+
 use crate::components::manual;
 use crate::components::panel::worker_failure;
 use crate::state::{TaskHandle, use_task};

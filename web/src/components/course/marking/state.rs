@@ -148,8 +148,8 @@ impl MarkingState {
             .lab
             .as_ref()
             .map(|_| "This page does not mark a lab’s programs. Use the command “quorum grade” for them.");
-        if lesson.tasks().next().is_none() {
-            return self.fail(of_lab.unwrap_or("The lesson has no task, and only tasks are graded.").into());
+        if lesson.tasks().next().is_none() && lesson.questions().next().is_none() {
+            return self.fail(of_lab.unwrap_or("The lesson has no task and no question to grade.").into());
         }
         self.error = of_lab.map(String::from);
         self.lesson = Some(Rc::new(Assignment { public_lesson, ..Assignment::new(lesson, markdown) }));

@@ -44,7 +44,7 @@ pub(super) fn AnswerTable(ResultsProps { results }: &ResultsProps) -> Html {
     let (totals, answers) = (results.totals(), filter.apply(results));
     let filters = [
         (Filter::All, "All", totals.answers),
-        (Filter::Failed, "Failed", totals.failed),
+        (Filter::Failed, "Failed", totals.failed + totals.partly_right),
         (Filter::NotGraded, "Not graded", totals.not_graded),
         (Filter::Identical, "Identical", totals.identical),
     ];
@@ -116,6 +116,7 @@ fn row(results: &Results, answer: &Answer, has_tasks: bool, link_prefix: &str) -
     let name = name_of(&answer.student);
     let (class, mark) = match answer.verdict {
         Verdict::Pass => (None, "✓ "),
+        Verdict::Fail if answer.is_partly_right() => (None, "◐ "),
         Verdict::Fail => (Some("marking-failed"), "✗ "),
         Verdict::NotGraded => (None, "– "),
     };
@@ -139,7 +140,7 @@ fn row(results: &Results, answer: &Answer, has_tasks: bool, link_prefix: &str) -
             if has_tasks {
                 { fact("Task", answer.task.clone()) }
             }
-            <td class="marking-verdict"><span aria-hidden="true">{ mark }</span>{ capitalised(answer.verdict.name()) }</td>
+            <td class="marking-verdict"><span aria-hidden="true">{ mark }</span>{ capitalised(answer.result_name()) }</td>
             { fact("Goal", goal) }
             { fact("Faults", answer.faults.map(|faults| faults.to_string())) }
             <td class="marking-remarks">{ remarks.join(" ") }</td>

@@ -7,6 +7,7 @@ mod loading;
 mod node_row;
 mod prediction;
 mod reveal;
+mod sheet;
 mod student;
 mod summary;
 mod task;
@@ -16,6 +17,7 @@ mod win;
 pub(super) use goal_nodes::figure_lacks_goal_nodes;
 pub(super) use loading::LoadingPage;
 pub(super) use node_row::NodeRow;
+pub(super) use sheet::SheetPage;
 
 use super::guide::{MainButton, OPEN_BREAK_IT, OPEN_COURSE, button, previous_button};
 use crate::components::course::{BuiltInLesson, next_entry};
@@ -103,14 +105,7 @@ fn page_text(state: &LessonState, run: &RunState, prose: Html, dispatcher: &Disp
     let answered = state.shown_index().checked_sub(1).and_then(|page| state.prediction(page));
     html! {
         <>
-            if store::is_full() || store::has_unsaved_work() && state.passed_tasks() > 0 {
-                <div class="not-saved" role="alert">
-                    <p>{ "This browser’s storage is full or blocked, so your progress is not saved." }</p>
-                    <button type="button" class="button" onclick={dispatcher.callback(RunAction::ExportProgress)}>
-                        { "Download progress" }
-                    </button>
-                </div>
-            }
+            { storage_warning(state, dispatcher) }
             <win::WinDetails />
             if state.lesson.is_varied() {
                 { student::student_line(state, dispatcher) }
@@ -128,6 +123,20 @@ fn page_text(state: &LessonState, run: &RunState, prose: Html, dispatcher: &Disp
                 <Summary />
             }
         </>
+    }
+}
+
+/// Renders a warning if storage has refused the student's work.
+fn storage_warning(state: &LessonState, dispatcher: &Dispatcher) -> Html {
+    html! {
+        if store::is_full() || store::has_unsaved_work() && state.has_answers() {
+            <div class="not-saved" role="alert">
+                <p>{ "This browser’s storage is full or blocked, so your progress is not saved." }</p>
+                <button type="button" class="button" onclick={dispatcher.callback(RunAction::ExportProgress)}>
+                    { "Download progress" }
+                </button>
+            </div>
+        }
     }
 }
 

@@ -8,6 +8,7 @@ use crate::navigation::lesson;
 use crate::playback::lesson::{LessonState, Mode};
 use crate::state::{Dispatcher, LessonAction, use_dispatcher, use_query, use_run};
 use playground_course::lesson::{Next, Prose, Tag};
+use playground_exercise::Link;
 use playground_scene::words::counted;
 use yew::prelude::*;
 
@@ -22,12 +23,19 @@ pub(super) fn Summary() -> Html {
             ("Predictions right", (state.correct_predictions(), state.lesson.predictions().count()))
         }),
         Some(("Tasks solved", (state.passed_tasks(), state.lesson.tasks().count()))),
-        state.points().map(|points| ("Points", points)),
+        Some(("Questions answered", (state.answered_questions(), state.lesson.questions().count()))),
+        state.points().map(|points| {
+            (if state.lesson.questions().next().is_some() { "Points for tasks" } else { "Points" }, points)
+        }),
     ];
-    let has_worked = state.progress.pages.iter().any(|page| {
-        page.answer.is_some() || page.attempt.is_some() || page.passed.is_some() || page.outdated.is_some()
-    });
-    let has_results = has_worked || !is_own || state.lesson.is_homework;
+    let has_worked = state.has_answers()
+        || state.progress.pages.iter().any(|page| {
+            page.answer.is_some()
+                || page.attempt.is_some()
+                || page.passed.is_some()
+                || page.outdated.is_some()
+        });
+    let has_results = has_worked || !is_own || state.lesson.is_homework || state.lesson.is_sheet();
     let ending = if state.lesson.is_homework {
         "Hand in your homework"
     } else if has_results {
@@ -36,7 +44,8 @@ pub(super) fn Summary() -> Html {
         "End of the lesson"
     };
     let file = (AttrValue::from(state.lesson.title.clone()), AttrValue::from(state.origin.markdown.clone()));
-    let is_built_in = BuiltInLesson::all().iter().any(|own| Some(own.address()) == state.origin.address);
+    let built_in = BuiltInLesson::all().iter().find(|own| Some(own.address()) == state.origin.address);
+    let practice = built_in.filter(|_| is_own && !query.embed).and_then(BuiltInLesson::practice);
     html! {
         <div class={classes!("lesson-box", "lesson-summary", (!is_own).then_some("is-handed-in"), state.lesson.is_homework.then_some("is-homework"))}>
             <h2>{ if is_own { ending } else { "Handed-in answers" } }</h2>
@@ -51,8 +60,8 @@ pub(super) fn Summary() -> Html {
                     <button type="button" class="button" onclick={dispatcher.callback(LessonAction::ShowPage(0))}>{ "Start at page 1" }</button>
                 </div>
             }
-            // For homework with a solved task, this is the page's main button.
-            if is_own && state.lesson.is_homework == (state.passed_tasks() == 0) {
+            // In homework with a solved task, the lesson's card has this as its main button.
+            if is_own && if state.lesson.is_homework { state.shows_sheet() || !state.has_answers() } else { state.has_answers() } {
                 { hand_in_button(state, &dispatcher) }
             }
             if is_own && state.lesson.is_homework {
@@ -61,12 +70,21 @@ pub(super) fn Summary() -> Html {
             if has_results {
                 <ul>{ for (0..state.lesson.pages.len()).filter_map(|page| row(state, page, &dispatcher)) }</ul>
             }
-            if !is_own {
+            if !is_own && state.lesson.is_sheet() {
+                <p class="fine">{ "Your own answers to the sheet are unchanged." }</p>
+            } else if !is_own {
                 <p class="fine">{ "Choose a task to see its run. Your own progress in the lesson is unchanged." }</p>
             } else if query.embed {
                 <ProgressFile />
             } else if !state.lesson.is_homework {
-                <div class="button-row"><SaveAsHtml lesson={Some(file)} removes_solutions={!is_built_in} /></div>
+                <div class="button-row">
+                    if let Some(kind) = practice {
+                        <a class="button" href={format!("#{}", Link::new(kind, None, true).fragment().unwrap_or_default())}>
+                            { "Practise exam questions" }
+                        </a>
+                    }
+                    <SaveAsHtml lesson={Some(file)} removes_solutions={built_in.is_none()} />
+                </div>
             }
             if is_own && has_worked {
                 <BackupOffer />
@@ -148,7 +166,7 @@ pub(super) fn hand_in_button(state: &LessonState, dispatcher: &Dispatcher) -> Ht
     );
     let onclick = copy_answers(state, dispatcher);
     html! {
-        <button type="button" {class} title="Copies one link with all your solved tasks" {onclick}>
+        <button type="button" {class} title="Copies one link with all your answers" {onclick}>
             { "Copy link to hand in" }
         </button>
     }
@@ -159,8 +177,15 @@ pub(super) fn copy_answers(state: &LessonState, dispatcher: &Dispatcher) -> Call
     let state = state.clone();
     let dispatcher = dispatcher.clone();
     Callback::from(move |_| {
-        let tasks = counted(state.lesson.tasks().count(), "task");
-        let remark = format!("It holds your answers to {} of {tasks}.", state.passed_tasks());
+        let counts = [
+            (state.passed_tasks(), state.lesson.tasks().count(), "task"),
+            (state.begun_questions(), state.lesson.questions().count(), "question"),
+        ];
+        let counts = counts.iter().filter(|(_, total, _)| *total > 0);
+        let counts = Vec::from_iter(
+            counts.map(|(count, total, noun)| format!("{count} of {}", counted(*total, noun))),
+        );
+        let remark = format!("It holds your answers to {}.", counts.join(" and "));
         dispatcher.copy_link_with(&lesson::answers_url(&state), remark);
     })
 }

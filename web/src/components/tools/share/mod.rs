@@ -12,7 +12,7 @@ mod snippet_form;
 mod standalone;
 
 pub(crate) use clipboard::copy_with_notice;
-pub(crate) use export::save_export;
+pub(crate) use export::{save_export, save_file};
 pub use standalone::SaveAsHtml;
 
 use crate::components::panel::ToolPanel;

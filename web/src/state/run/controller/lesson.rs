@@ -43,6 +43,7 @@ impl Controller {
         let is_repeated = state.is_showing_correct_protocol();
         match action {
             RunAction::Guide(action) => self.guide_lesson(action),
+            RunAction::Answer { question, part, answer } => self.record_answer(&question, part, answer),
             RunAction::Step if is_repeated && !is_at_end => self.player.seek(step + 1),
             RunAction::StepBack if is_repeated => return Some(action),
             RunAction::TogglePlay if is_repeated && is_at_end => return Some(RunAction::Replay),
@@ -165,7 +166,8 @@ impl Controller {
     pub(super) fn follow_lesson(&mut self) -> bool {
         self.player.set_has_goal(self.lesson.as_ref().is_some_and(|state| state.active_task().is_some()));
         let is_ready = self.player.run().pending_seek.is_none();
-        let Some(state) = self.lesson.as_mut().filter(|state| is_ready && state.mode != Mode::Away) else {
+        let has_run = |state: &&mut LessonState| state.mode != Mode::Away && !state.lesson.is_sheet();
+        let Some(state) = self.lesson.as_mut().filter(|state| is_ready && has_run(state)) else {
             return false;
         };
         let (steps, mut has_changed) = (state.steps(), std::mem::take(&mut self.is_lesson_run_new));
@@ -295,6 +297,9 @@ impl Controller {
         let Some(state) = &mut self.lesson else { return };
         state.go_to(state.progress.page, mode);
         state.save();
+        if state.lesson.is_sheet() {
+            return self.player.pause();
+        }
         match open_run(state) {
             Ok(mut run) => {
                 if let Some(task) = &state.task {

@@ -213,7 +213,8 @@ impl Controller {
         let Some(state) = &mut self.lesson else { return };
         state.progress = Rc::new(Progress::of_answers(protocols::catalogue(), &state.lesson, answers));
         state.has_all_answers = true;
-        let unknown = answers.0.iter().find_map(|(id, _)| page_of_task(&state.lesson, id).err());
+        let mut runs = answers.0.iter().filter(|(id, _)| state.lesson.questions().all(|own| own.id != *id));
+        let unknown = runs.find_map(|(id, _)| page_of_task(&state.lesson, id).err());
         self.show_current_page(Mode::HandedIn);
         if let Some(reason) = unknown {
             self.notify(Notice::error(format!("An answer does not belong to this lesson. {reason}")));

@@ -26,6 +26,27 @@ impl Controller {
         }
     }
 
+    /// Stores the answer to a part of the question with the id `id`. In homework, the host is told once every part has an answer.
+    pub(super) fn record_answer(&mut self, id: &str, part: usize, answer: String) {
+        let Some(state) = self.lesson.as_mut().filter(|state| state.mode != Mode::HandedIn) else { return };
+        let Some(question) =
+            state.lesson.questions().find(|own| own.id == id && part < own.part_count).cloned()
+        else {
+            return;
+        };
+        Rc::make_mut(&mut state.progress).set_answer(&question, part, answer);
+        state.save();
+        if state.lesson.is_homework && state.progress.answered_parts(&question) == question.part_count {
+            let (total, link) = (question.part_count as u32, Some(lesson::answers_url(state)));
+            embed::post(&PageMessage::Result(ReaderResult::Question {
+                id: Some(question.id),
+                right: None,
+                total,
+                link,
+            }));
+        }
+    }
+
     /// Discards some of the student's progress, and offers it back.
     pub(super) fn reset(&mut self, message: &str, discard: fn(&mut Progress)) {
         self.discard(discard);

@@ -247,6 +247,7 @@ impl Controller {
             // These have been handled before.
             RunAction::Present(_)
             | RunAction::Lesson(_)
+            | RunAction::Answer { .. }
             | RunAction::Downloaded(..)
             | RunAction::CancelDownloads => {}
             RunAction::Guide(action) => self.guide_tour(action),

@@ -49,7 +49,9 @@ impl Controller {
         match (&self.loader, self.shown_lesson()) {
             _ if self.is_embedded || self.presentation.is_some() => false,
             (Some(loader), _) => loader.is_presentable,
-            (None, Some(state)) => !state.lesson.is_homework && !self.is_showing_answer(),
+            (None, Some(state)) => {
+                !state.lesson.is_homework && !state.lesson.is_sheet() && !self.is_showing_answer()
+            }
             (None, None) => {
                 self.lab.as_ref().is_none_or(|state| state.is_away) && (self.player.has_tour() || is_scenario)
             }
@@ -217,6 +219,9 @@ impl Controller {
         match loader.handle(event) {
             Some((lesson, _)) if lesson.pages.is_empty() => {
                 loader.fail("It has only a lab, and no pages to present.".into(), vec![])
+            }
+            Some((lesson, _)) if lesson.is_sheet() => {
+                loader.fail("It has only questions, and no run to present.".into(), vec![])
             }
             Some((lesson, _)) if lesson.is_homework => {
                 loader.fail("Homework can't be presented.".into(), vec![])

@@ -1,4 +1,4 @@
-//! The table of a sweep's means.
+//! The table of a sweep's means and medians.
 
 use crate::components::tools::measures::tables::MetricsTable;
 use crate::state::TaskHandle;

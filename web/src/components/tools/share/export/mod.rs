@@ -124,11 +124,18 @@ pub(crate) fn save_export(
     name: &str,
     noun: &str,
 ) -> Result<String, String> {
-    let Exported { files, steps, warning, .. } = report.as_ref().map_err(Error::to_string)?;
-    save_bytes(&files[0], name).map_err(|_| "the browser refused the download")?;
+    save_file(report.as_ref().map_err(Error::to_string)?, 0, name, noun)
+}
+
+/// Like [`save_export`], for the file at `index`. A web page that stands in for a PDF gets its own extension.
+pub(crate) fn save_file(exported: &Exported, index: usize, name: &str, noun: &str) -> Result<String, String> {
+    let Exported { files, steps, warning, is_web_page, .. } = exported;
+    let name =
+        name.strip_suffix(".pdf").filter(|_| *is_web_page).map_or(name.into(), |stem| format!("{stem}.html"));
+    save_bytes(&files[index], &name).map_err(|_| "the browser refused the download")?;
     let pictures = if steps.len() > 1 { counted(steps.len(), noun) + ", " } else { String::new() };
     let mut sentence =
-        format!("Saved {name}: {pictures}{}\u{a0}kB.", grouped(files[0].len().div_ceil(1_000) as u64));
+        format!("Saved {name}: {pictures}{}\u{a0}kB.", grouped(files[index].len().div_ceil(1_000) as u64));
     sentence.extend(warning.as_ref().map(|warning| format!(" {}.", capitalised(warning))));
     Ok(sentence)
 }

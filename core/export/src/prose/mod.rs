@@ -1,12 +1,15 @@
 //! Lays out a lesson's prose for a PDF: paragraphs, headings, lists, tables, code and exercises.
 
+mod formula;
+
 use playground_course::lesson::{Prose, Tag, TextRun, is_right_to_left, text_runs};
+use playground_exercise::question::Question;
 use playground_exercise::{Evidence, Exercise};
 use playground_scene::geometry::{Point, Rect};
 use playground_scene::{Anchor, Color, Font, Picture, Shape, exercise, flow};
 
 /// Lays out blocks one under the other. Inline content among them, as in an item of a list, is a paragraph.
-pub(super) fn blocks(prose: &[Prose], font: Font, width: f64) -> Picture {
+pub(crate) fn blocks(prose: &[Prose], font: Font, width: f64) -> Picture {
     let groups = prose.chunk_by(|first, second| !is_block(first) && !is_block(second));
     let pictures = groups.map(|group| match group {
         [Prose::Element(Tag::Heading(_), parts)] => {
@@ -21,6 +24,9 @@ pub(super) fn blocks(prose: &[Prose], font: Font, width: f64) -> Picture {
         [block @ Prose::Element(Tag::Exercise(kind), _)] => Exercise::read(*kind, &block.plain_text())
             .map(|own| exercise::draw(&own, &Evidence::Nothing, width))
             .unwrap_or_default(),
+        [Prose::Element(Tag::Question(block), _)] => {
+            exercise::draw(&block.question().exercise, &Question::EVIDENCE, width)
+        }
         _ => paragraph(group, font, width),
     });
     flow::column(pictures, font.size * 0.5, Anchor::Start)
@@ -31,7 +37,15 @@ fn is_block(part: &Prose) -> bool {
     matches!(
         part,
         Prose::Element(
-            Paragraph | Heading(_) | List(_) | Table | Quote | CodeBlock | Rule | Tag::Exercise(_),
+            Paragraph
+                | Heading(_)
+                | List(_)
+                | Table
+                | Quote
+                | CodeBlock
+                | Rule
+                | Tag::Exercise(_)
+                | Tag::Question(_),
             _
         )
     )
@@ -46,6 +60,9 @@ fn content(part: &Prose) -> &[Prose] {
 
 /// Wraps inline content, and keeps its bold words bold.
 fn paragraph(parts: &[Prose], font: Font, width: f64) -> Picture {
+    if parts.iter().any(formula::has_levels) {
+        return flow::column(flow::rows(words(parts, font), 0.0, Anchor::Middle, width), 0.0, Anchor::Start);
+    }
     let runs = text_runs(parts);
     let text = String::from_iter(runs.iter().map(|run| run.text.replace('\n', " ")));
     // A row of runs would be read from the wrong end.
@@ -68,6 +85,26 @@ fn paragraph(parts: &[Prose], font: Font, width: f64) -> Picture {
         flow::row(runs.iter().map(run), 0.0, Anchor::Start)
     });
     flow::column(lines, 0.0, Anchor::Start)
+}
+
+/// Returns the words of inline content, each with the space after it. A formula is one word.
+fn words(parts: &[Prose], font: Font) -> Vec<Picture> {
+    let as_text = |part: &Prose| {
+        let runs = text_runs(std::slice::from_ref(part));
+        let words = runs
+            .iter()
+            .flat_map(|run| run.text.split_inclusive(' ').map(|word| (word, run.is_bold || font.is_bold)));
+        Vec::from_iter(words.map(|(word, is_bold)| flow::text(word, font.bold_if(is_bold), Color::Ink)))
+    };
+    let of_part = |part: &Prose| match part {
+        Prose::Element(Tag::Math(..), _) => {
+            formula::draw(part, font).map_or_else(|| as_text(part), |own| vec![own])
+        }
+        Prose::Element(Tag::Strong | Tag::Emphasis, parts) => words(parts, font.bold()),
+        Prose::Element(Tag::Paragraph | Tag::Link(_), parts) => words(parts, font),
+        _ => as_text(part),
+    };
+    parts.iter().flat_map(of_part).collect()
 }
 
 fn list(items: &[Prose], first_number: Option<u64>, font: Font, width: f64) -> Picture {

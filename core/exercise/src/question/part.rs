@@ -1,0 +1,91 @@
+//! One answer that a student gives, and its accepted spellings.
+
+use super::Topic;
+use crate::text::is_among;
+use crate::{Evidence, Row};
+use std::collections::BTreeSet;
+
+/// The characters that may stand around and between the items of a vector or a set.
+const SEPARATORS: &str = ",;.|()[]<>⟨⟩{}（），、";
+/// The words for an empty set.
+const EMPTY_WORDS: &str = "none nothing no event events empty ∅ ø - –";
+
+/// One answer of a [`Question`](super::Question).
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Part {
+    /// What is asked. No other part of the question has this title.
+    pub title: String,
+    /// How the student answers.
+    pub form: Form,
+    /// The right answer.
+    pub answer: String,
+    /// Why that answer is right, in sentences.
+    pub reason: String,
+    /// What the picture marks for the reason.
+    pub evidence: Evidence,
+    /// The topic.
+    pub topic: Topic,
+    /// The events, servers or acceptors that the part is about.
+    pub(super) names: Vec<String>,
+}
+
+/// How a student answers a [`Part`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Form {
+    /// The student chooses one of these options.
+    Choice(Vec<String>),
+    /// The student types a number or a vector.
+    Numbers,
+    /// The student types a set of names.
+    Names,
+}
+
+impl Part {
+    /// Creates the part whose answer is the verdict of `row`.
+    pub(crate) fn new(topic: Topic, form: Form, row: Row) -> Self {
+        let Row { title, verdict: answer, reason, evidence, .. } = row;
+        Self { title, form, answer, reason, evidence, topic, names: vec![] }
+    }
+
+    /// Creates the part that asks whether `row` holds; `None` if the row does not say.
+    pub(crate) fn yes_or_no(topic: Topic, row: Row) -> Option<Self> {
+        let verdict = if row.holds? { "yes" } else { "no" }.into();
+        Some(Self::new(topic, Form::Choice(vec!["yes".into(), "no".into()]), Row { verdict, ..row }))
+    }
+
+    /// Sets the names by which an `ask:` line can select the part.
+    pub(crate) fn about(self, names: impl IntoIterator<Item = String>) -> Self {
+        Self { names: names.into_iter().collect(), ..self }
+    }
+
+    /// Returns whether a student's answer is right.
+    pub fn accepts(&self, typed: &str) -> bool {
+        match self.form {
+            Form::Choice(_) => typed == self.answer,
+            Form::Numbers => has_numbers(typed, &numbers(&self.answer).unwrap_or_default()),
+            Form::Names => !typed.trim().is_empty() && names(typed) == names(&self.answer),
+        }
+    }
+}
+
+fn items(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|letter: char| letter.is_whitespace() || SEPARATORS.contains(letter))
+        .filter(|item| !item.is_empty())
+}
+
+fn numbers(text: &str) -> Option<Vec<u64>> {
+    items(text).map(|item| item.parse().ok()).collect()
+}
+
+/// Returns whether `typed` spells `wanted`, perhaps after a name and `=`. A vector of single digits needs no separators.
+fn has_numbers(typed: &str, wanted: &[u64]) -> bool {
+    let typed = typed.split_once('=').map_or(typed, |(_, value)| value);
+    let digits = String::from_iter(wanted.iter().map(u64::to_string));
+    numbers(typed).as_deref() == Some(wanted) || digits.len() == wanted.len() && items(typed).eq([&digits])
+}
+
+fn names(text: &str) -> BTreeSet<String> {
+    let words = items(text).map(str::to_lowercase);
+    words.filter(|word| !is_among(word, "and &") && !is_among(word, EMPTY_WORDS)).collect()
+}
