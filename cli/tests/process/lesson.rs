@@ -129,6 +129,24 @@ fn the_slides_of_a_lesson_on_a_built_in_program_are_a_pdf() {
 }
 
 #[test]
+fn sheets_and_keys_are_two_files_and_web_pages_for_a_name_that_the_font_lacks() {
+    let folder = Folder::new("lesson-sheets");
+    folder.write("a.md", "# Exam\n```exercise-raft\nrandom: easy\n```\n");
+    let (status, _, notes) = folder.run("lesson sheets a.md --copies 3 -o a.pdf");
+    assert_eq!((status, notes.trim()), (0, "Wrote 3 sheets to a.pdf, and the keys to a-keys.pdf."));
+    assert!(["a.pdf", "a-keys.pdf"].iter().all(|name| folder.read(name).starts_with(b"%PDF-1.4")));
+
+    folder.write("class.csv", "Name,ID number\n李明,1001\n");
+    assert_eq!(folder.run("lesson sheets a.md --roster class.csv -o b.pdf").0, 0);
+    assert!(
+        ["b.html", "b-keys.html"]
+            .iter()
+            .all(|name| String::from_utf8_lossy(&folder.read(name)).contains("李明"))
+    );
+    assert!(!folder.path("b.pdf").exists());
+}
+
+#[test]
 fn slides_that_are_refused_overwrite_nothing() {
     let folder = Folder::new("lesson-slides-refused");
     folder.write("bad.md", LESSON.replace("crash leader", "crash ladder"));

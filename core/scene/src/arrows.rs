@@ -168,12 +168,14 @@ pub struct Labels {
     bounds: Rect,
     lines: Vec<[Point; 2]>,
     taken: Vec<Rect>,
+    /// How often a line crosses a label that has been placed.
+    pub crossings: usize,
 }
 
 impl Labels {
     /// Creates an empty drawing whose labels must stay within `bounds`.
     pub const fn new(bounds: Rect) -> Self {
-        Self { bounds, lines: vec![], taken: vec![] }
+        Self { bounds, lines: vec![], taken: vec![], crossings: 0 }
     }
 
     /// Adds a polyline that labels should avoid.
@@ -207,6 +209,7 @@ impl Labels {
         let (cost, place) = places.iter().map(|place| (cost(place), *place)).min_by_key(|(cost, _)| *cost)?;
         (cost < COVER_COST).then(|| {
             self.taken.push(place);
+            self.crossings += cost;
             place
         })
     }

@@ -7,7 +7,7 @@ pub use formula::{MATH_ATTRIBUTES, MATH_ELEMENTS};
 pub use line::{TextRun, text_runs};
 
 use super::question::QuestionBlock;
-use super::source::{LIST_SEPARATOR, parse, unmarked};
+use super::source::{LIST_SEPARATOR, Source, unmarked};
 use super::writing_system::is_unspaced;
 use playground_exercise::{Exercise, Kind, ReadError};
 use pulldown_cmark::{Event, HeadingLevel, Tag as MarkdownTag};
@@ -97,7 +97,7 @@ pub(super) fn plain_line(markdown: &str) -> String {
         return markdown.into();
     }
     let mut builder = ProseBuilder::default();
-    let has_problem = parse(markdown).any(|(event, _)| builder.push(event).is_some());
+    let has_problem = Source::new(markdown).events().any(|(event, _)| builder.push(event).is_some());
     match &builder.finished[..] {
         [Prose::Element(Tag::Paragraph, parts)] if !has_problem => {
             text_runs(parts).into_iter().map(|run| run.text).collect()

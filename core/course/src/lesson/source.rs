@@ -12,7 +12,7 @@ pub(super) use comments::LIST_SEPARATOR;
 pub(super) use front_matter::{HOMEWORK_LINE, REVISION_KEY, key_and_value};
 pub(super) use labels::{is_plain_container, is_suspect_label, words};
 pub(super) use marks::unmarked;
-pub(super) use scan::{has_comment, lines, parse};
+pub(super) use scan::{has_comment, lines};
 pub(super) use slide_fences::{is_closing_fence, slide_options};
 
 use super::diagnostic::Position;

@@ -125,7 +125,7 @@ fn mistakes_have_the_line_and_column_of_the_file() {
         raft("```task\nquestion: Q\ngoal: old is crashed\nallow: cut, crahs\n```"),
     ];
     expect![[r#"
-        Error at line 1, column 1: a lesson needs a “run” block: a line “```run”, a run text, and a line “```”
+        Error at line 1, column 1: a lesson needs a “run” block: a line “```run”, a run text, and a line “```”. For a problem sheet, add a line “ask: …” to each exercise
         Error at line 1, column 1: a lesson begins with its title: “# Title”
         Error at line 2, column 1: a “run” block must come before this one
         Error at line 3, column 11: there is no scenario “figure8” (did you mean “figure-8”?)

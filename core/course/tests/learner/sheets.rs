@@ -42,7 +42,15 @@ fn a_variant_depends_only_on_the_id_the_title_and_the_question() {
     let text = |markdown: &str, id| variant(markdown, id).questions().last().unwrap().text.clone();
     let own = text(&sheet("Exam", ""), "1001");
     // Printed sheets and handed-in links depend on this.
-    expect![[""]].assert_eq(&own);
+    expect![[r#"
+        S1: 1 1 4
+        S2: 1 1 2 3 5
+        S3: 1 1 2 3
+        S4: 1 1 2 2
+        S5: 1 1
+        ask: election, majority, safe
+    "#]]
+    .assert_eq(&own);
     assert_eq!(text(&sheet("EXAM!", "```exercise-paxos\nrandom: easy\n```"), "01001"), own);
     assert_ne!(text(&sheet("Exam", ""), "1002"), own);
     assert_ne!(text(&sheet("Resit", ""), "1001"), own);
@@ -94,7 +102,20 @@ fn a_mistake_in_a_question_has_its_place_in_the_file() {
     ];
     let error =
         |block| format!("{}\n", checked(&format!("# T\n```exercise-{block}\n```")).first_error().unwrap());
-    expect![[""]].assert_eq(&String::from_iter(blocks.map(error)));
+    expect![[r#"
+        line 4, column 16: “election” has no question about “winners”: wanted a name from the exercise, or a topic (election, majority, safe, possible)
+        line 3, column 9: wanted a whole number of points up to 1000, not “many”
+        line 4, column 7: wanted only the term of each entry, as in “S1: 1 1 2”, or “#” before a note, not “x!”
+        line 3, column 9: wanted easy, medium or hard, not “tough”
+        line 4, column 1: a random question has only the lines “random:”, “ask:”, “points:” and “id:”
+        line 4, column 6: a random state is always possible, so ask for another topic
+        line 4, column 14: wanted a topic (lamport, vectors, order, concurrent, cuts, delivery), not “a”: a random question takes no names
+        line 4, column 6: “cuts” needs a line such as “cut: b, d”
+        line 6, column 6: “propose” needs more names: both events of a pair, or a whole majority
+        line 2, column 1: a question has 1 to 40 answers, and this one has 0: choose them in a line “ask: …”
+        line 5, column 1: another task or question has the id “q1”
+        line 1, column 1: a lesson needs a “run” block: a line “```run”, a run text, and a line “```”. For a problem sheet, add a line “ask: …” to each exercise
+    "#]].assert_eq(&String::from_iter(blocks.map(error)));
 }
 
 #[test]
@@ -120,7 +141,7 @@ fn two_tabs_keep_each_others_answers_and_another_variant_gets_none() {
 #[test]
 fn a_prediction_shows_no_raw_markdown_and_keeps_its_stored_answers() {
     let lesson = "# T\n~~~run\nprotocol raft\n~~~\n~~~predict\nquestion: Are $\\lfloor n/2 \\rfloor$ votes **enough**?\n\
-        option: `no` => otherwise\noption: $5 or 2 * 3 * 4 => there is a leader\n~~~";
+        option: `no` => otherwise\noption: $5 or 2 * 3 * 4 => there is a leader\nrun 2 steps\n~~~";
     let prediction = checked(lesson).lesson.unwrap().predictions().next().unwrap().clone();
     assert_eq!(
         (&*prediction.question, &prediction.options),

@@ -19,6 +19,11 @@ const CUT_NAME_HEIGHT: f64 = 18.0;
 /// The radius of a cut's corners. A wider curve could cross an arrow twice.
 const CUT_RADIUS: f64 = 18.0;
 const COLUMN_WIDTH_MAX: f64 = 130.0;
+/// The factors by which a diagram's width and height grow, until no line crosses a label.
+const GROWTHS: [(f64, f64); 8] =
+    [(1.0, 1.0), (1.2, 1.0), (1.0, 1.3), (1.2, 1.3), (1.5, 1.3), (1.2, 1.7), (1.6, 1.7), (2.0, 2.0)];
+/// A diagram with more events is too large to grow.
+const GROWING_EVENTS_MAX: usize = 40;
 const DOT_RADIUS: f64 = 5.0;
 /// The distance from an event within which the pointer means that event.
 const REACH: f64 = 16.0;
@@ -35,36 +40,56 @@ pub struct DiagramLayout<'a> {
     points: Vec<Point>,
     columns: Columns<'a>,
     column_width: f64,
+    lane_pitch: f64,
     /// The area of the lines, right of their names.
     area: Rect,
 }
 
 impl<'a> DiagramLayout<'a> {
-    /// Lays out a diagram. It is wider than `width` only if its labels need that.
+    /// Lays out a diagram. It is wider than `width`, or higher than usual, only if its labels need that.
     pub fn new(diagram: &'a Diagram, evidence: &'a Evidence, width: f64) -> Self {
         let clocks = match evidence {
             Evidence::Clocks(clocks) => *clocks,
             Evidence::Concurrent(..) => diagram.vector_clocks(),
             _ => diagram.shown_clocks,
         };
-        let events = || diagram.events.iter().enumerate();
         let broadcasts = labels::broadcasts(diagram);
         let labels = labels::of_events(diagram, clocks, &broadcasts);
         let (rooms, least_width) = labels::rooms(diagram, &labels, &broadcasts);
         let columns = Columns::new(diagram, rooms);
         let (left, count) = (Lane::gutter(&diagram.processes), columns.count());
         let column_width = ((width - left - 1.0) / count).clamp(least_width, COLUMN_WIDTH_MAX);
-        let area = Rect {
-            x: left,
-            y: if diagram.cuts.is_empty() { 0.0 } else { CUT_NAME_HEIGHT },
-            w: count * column_width,
-            h: 2.0 * MARGIN + LANE_PITCH * (diagram.processes.len() - 1) as f64,
+        let top = if diagram.cuts.is_empty() { 0.0 } else { CUT_NAME_HEIGHT };
+        let mut layout = Self {
+            diagram,
+            evidence,
+            labels,
+            broadcasts,
+            points: vec![],
+            columns,
+            column_width,
+            lane_pitch: LANE_PITCH,
+            area: Rect { x: left, y: top, w: 0.0, h: 0.0 },
         };
-        let mut layout =
-            Self { diagram, evidence, labels, broadcasts, points: vec![], columns, column_width, area };
-        layout.points =
-            events().map(|(index, own)| layout.at(layout.columns.of_event(index), own.process)).collect();
+        let mut best = (usize::MAX, GROWTHS[0]);
+        for growth in GROWTHS.into_iter().filter(|_| diagram.events.len() <= GROWING_EVENTS_MAX) {
+            layout.resize(column_width, growth);
+            match layout.labelled_parts().1 {
+                0 => return layout,
+                crossings if crossings < best.0 => best = (crossings, growth),
+                _ => {}
+            }
+        }
+        layout.resize(column_width, best.1);
         layout
+    }
+
+    fn resize(&mut self, column_width: f64, (wider, higher): (f64, f64)) {
+        (self.column_width, self.lane_pitch) = (wider * column_width, higher * LANE_PITCH);
+        self.area.w = self.columns.count() * self.column_width;
+        self.area.h = 2.0 * MARGIN + self.lane_pitch * (self.diagram.processes.len() - 1) as f64;
+        let events = self.diagram.events.iter().enumerate();
+        self.points = events.map(|(index, own)| self.at(self.columns.of_event(index), own.process)).collect();
     }
 
     /// Returns what the pointer means at a point of the picture; `None` away from the lines.
@@ -88,8 +113,8 @@ impl<'a> DiagramLayout<'a> {
         self.cut_corners(index)[process + 1]
     }
 
-    /// Draws the diagram.
-    pub fn picture(&self) -> Picture {
+    /// Returns the events and messages with their labels, and how often a line crosses a label.
+    fn labelled_parts(&self) -> (space_time::Diagram, usize) {
         let Self { diagram, area, .. } = self;
         let events =
             self.points.iter().zip(&self.labels).enumerate().map(|(index, (at, lines))| space_time::Event {
@@ -123,11 +148,17 @@ impl<'a> DiagramLayout<'a> {
                 .chain(heads)
                 .map(|piece| space_time::Message::new(piece, space_time::End::Bare, Color::Ink)),
         );
-        parts.place_labels_with(Labels::place_best);
+        let crossings = parts.place_labels_with(Labels::place_best, &[6.0, 18.0]);
         parts.messages.truncate(diagram.messages.len());
-        let [_, messages, events] = parts.layers();
+        (parts, crossings)
+    }
+
+    /// Draws the diagram.
+    pub fn picture(&self) -> Picture {
+        let Self { diagram, area, .. } = self;
+        let [_, messages, events] = self.labelled_parts().0.layers();
         let lines = (0..diagram.processes.len()).map(|process| self.line(process));
-        let cuts = corners.iter().enumerate().map(|(index, corners)| self.cut(index, corners));
+        let cuts = (0..diagram.cuts.len()).map(|index| self.cut(index));
         let under = [Shape::group(lines), Shape::group(cuts), self.chain_along_lines()];
         let rings = self.ringed().into_iter().map(|event| ring(self.points[event], DOT_RADIUS + 3.5));
         // An arrow's own small cross is easily missed on paper.
@@ -138,7 +169,7 @@ impl<'a> DiagramLayout<'a> {
     }
 
     fn y(&self, process: usize) -> f64 {
-        self.area.y + MARGIN + LANE_PITCH * process as f64
+        self.area.y + MARGIN + self.lane_pitch * process as f64
     }
 
     fn at(&self, column: f64, process: usize) -> Point {
@@ -286,18 +317,21 @@ impl<'a> DiagramLayout<'a> {
         corners
     }
 
-    fn cut(&self, index: usize, corners: &[Point]) -> Shape {
+    fn cut(&self, index: usize) -> Shape {
+        let corners = self.cut_corners(index);
         let is_marked = *self.evidence == Evidence::Cut(index);
         let (color, width) = if is_marked { (Color::ToneA, 2.5) } else { (Color::Ink3, 1.5) };
         let name = self.diagram.cut_name(index);
-        // The names of two cuts in one gap stand on either side.
-        let anchor = [Anchor::End, Anchor::Start][index % 2];
+        // The names of two near cuts stand on their outer sides.
+        let is_left = |other: usize| self.cut_corners(other)[0].x < corners[0].x;
+        let anchor = [Anchor::End, Anchor::Start]
+            [(0..self.diagram.cuts.len()).filter(|other| is_left(*other)).count() % 2];
         let at = Point::new(
             corners[0].x.max(FONT.width(&name) + 4.0).min(self.area.right() - anchor_room(anchor, &name)),
             CUT_NAME_HEIGHT / 2.0,
         );
         Shape::group([
-            Shape::path(PathData::rounded(corners, CUT_RADIUS).0).stroke(color, width).dashes(&[6.0, 4.0]),
+            Shape::path(PathData::rounded(&corners, CUT_RADIUS).0).stroke(color, width).dashes(&[6.0, 4.0]),
             Shape::label(at, anchor, FONT, &name).fill(color),
         ])
     }

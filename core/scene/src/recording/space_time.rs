@@ -139,7 +139,7 @@ impl<'a> Grid<'a> {
         }
         .with_clear_senders();
         // No legend names these messages, so a label may cross an arrow.
-        diagram.place_labels_with(Labels::place_best);
+        diagram.place_labels_with(Labels::place_best, &[]);
         diagram
     }
 

@@ -125,11 +125,16 @@ impl Diagram {
 
     /// Finds room for the labels. Those of events choose first, because they matter most.
     pub(crate) fn place_labels(&mut self) {
-        self.place_labels_with(Labels::place_clear);
+        self.place_labels_with(Labels::place_clear, &[]);
     }
 
     /// Like [`Self::place_labels`], but `choose` picks one of the possible places for a message's label.
-    pub(crate) fn place_labels_with(&mut self, choose: fn(&mut Labels, &[Rect]) -> Option<Rect>) {
+    /// An event's label may also keep each of `gaps` to the side of its event. Returns how often a line crosses a label.
+    pub(crate) fn place_labels_with(
+        &mut self,
+        choose: fn(&mut Labels, &[Rect]) -> Option<Rect>,
+        gaps: &[f64],
+    ) -> usize {
         // The label of a first event may stand between the names of the lanes.
         let (area, mut labels) = (self.area, Labels::new(Rect { x: 0.0, w: self.area.right(), ..self.area }));
         for lane in &self.lanes {
@@ -142,14 +147,20 @@ impl Diagram {
         }
         let lowest = self.lanes.iter().skip(1).next_back().map(|lane| lane.y);
         for event in self.events.iter_mut().filter(|event| !event.label.lines.is_empty()) {
-            let mut places =
-                places_around(event.at, event.radius(), event.label.size(), Some(event.at.y) != lowest);
-            places.iter_mut().for_each(|place| place.x = place.x.max(0.0));
-            event.label.place = labels.place_best(&places);
+            let (at, radius) = (event.at, event.radius());
+            event.label.place_among(&mut labels, |size| {
+                let around = places_around(at, radius, size, Some(at.y) != lowest);
+                let shifts = gaps.iter().flat_map(|gap| [-1.0, 1.0].map(|side| side * (size.0 / 2.0 + gap)));
+                // The first two places are centred on the event.
+                let centred = [around[0], around[1]];
+                let beside =
+                    shifts.flat_map(|shift| centred.map(|place| Rect { x: place.x + shift, ..place }));
+                around.into_iter().chain(beside).map(|place| Rect { x: place.x.max(0.0), ..place }).collect()
+            });
         }
         self.spans.iter_mut().for_each(|span| span.place_label(area, &mut labels));
         if self.messages.len() > LABELLED_MESSAGES_MAX {
-            return;
+            return labels.crossings;
         }
         for at in self.messages.iter().flat_map(|it| it.signs().map(|(at, _)| at).chain([it.arrow.to])) {
             labels.avoid(Rect::around(at, 13.0, 13.0));
@@ -177,6 +188,7 @@ impl Diagram {
                 labelled.extend(label.place.map(|_| broadcast));
             }
         }
+        labels.crossings
     }
 }
 
@@ -187,16 +199,18 @@ pub struct Label {
     font: Font,
     /// `None` if it has no room.
     pub(super) place: Option<Rect>,
+    /// The place of the second line, if the two lines stand apart.
+    second_place: Option<Rect>,
 }
 
 impl Label {
     /// No text.
-    pub const NONE: Self = Self { lines: vec![], font: Font::SMALL, place: None };
+    pub const NONE: Self = Self { lines: vec![], font: Font::SMALL, place: None, second_place: None };
 
     /// Creates a label without a place. Empty lines are left out.
     pub fn new(lines: &[impl AsRef<str>], font: Font) -> Self {
         let lines = lines.iter().map(|line| line.as_ref().to_owned()).filter(|line| !line.is_empty());
-        Self { lines: lines.collect(), font, place: None }
+        Self { lines: lines.collect(), font, ..Self::NONE }
     }
 
     /// Centres the label on a point.
@@ -207,15 +221,34 @@ impl Label {
     }
 
     pub(super) fn size(&self) -> (f64, f64) {
-        let width = self.lines.iter().map(|line| self.font.width(line) + 3.0).fold(0.0, f64::max);
-        (width, self.lines.len() as f64 * (self.font.size + 2.0))
+        self.size_of(&self.lines)
+    }
+
+    fn size_of(&self, lines: &[String]) -> (f64, f64) {
+        let width = lines.iter().map(|line| self.font.width(line) + 3.0).fold(0.0, f64::max);
+        (width, lines.len() as f64 * (self.font.size + 2.0))
+    }
+
+    /// Takes the best of the `places` for a size. Two lines stand apart if they find no clear place together.
+    fn place_among(&mut self, labels: &mut Labels, places: impl Fn((f64, f64)) -> Vec<Rect>) {
+        if self.lines.len() != 2 {
+            self.place = labels.place_best(&places(self.size()));
+        } else if let Some(place) = labels.place_clear(&places(self.size())) {
+            self.place = Some(place);
+        } else {
+            // The second line is the longer one, and so has fewer clear places.
+            self.second_place = labels.place_best(&places(self.size_of(&self.lines[1..])));
+            self.place = labels.place_best(&places(self.size_of(&self.lines[..1])));
+        }
     }
 
     pub(super) fn shapes(&self) -> impl Iterator<Item = Shape> {
         self.lines.iter().enumerate().filter_map(|(index, line)| {
-            let place = self.place?;
-            let at =
-                Point::new(place.x + place.w / 2.0, place.y + (self.font.size + 2.0) * (index as f64 + 0.5));
+            let (place, row) = match (self.place?, self.second_place) {
+                (_, Some(own)) if index == 1 => (own, 0),
+                (shared, _) => (shared, index),
+            };
+            let at = Point::new(place.center().x, place.y + (self.font.size + 2.0) * (row as f64 + 0.5));
             Some(Shape::label(at, Anchor::Middle, self.font, line).fill(if index == 0 {
                 Color::Ink
             } else {
@@ -226,10 +259,8 @@ impl Label {
 
     /// Draws the text on a background that fades the lines under it, so that an arrow can still be followed.
     pub(crate) fn backed(&self) -> impl Iterator<Item = Shape> {
-        self.place
-            .map(|place| Shape::rect(place, 3.0).tint(Color::Page, 0.7))
-            .into_iter()
-            .chain(self.shapes())
+        let places = self.place.into_iter().chain(self.second_place);
+        places.map(|place| Shape::rect(place, 3.0).tint(Color::Page, 0.7)).chain(self.shapes())
     }
 }
 

@@ -414,6 +414,22 @@ pub(super) const SLIDES: Task = Task {
     result: (".slides-export", "-slides.pdf: "),
 };
 
+pub(super) const ROSTER: Task = Task {
+    start: |page| {
+        from_header(page, "Print sheets and keys")?;
+        page.wait_for("#print-roster")?;
+        upload(page, "#print-roster", "class.csv", "1001\n1002\n")
+    },
+    panel: "#print-sheets",
+    result: ("#print-sheets", "Draw 2 sheets"),
+};
+
+pub(super) const SHEETS: Task = Task {
+    start: |page| click_text(page, "#print-sheets button", "Draw 2 sheets"),
+    panel: "#print-sheets",
+    result: ("#print-sheets", "Save the keys"),
+};
+
 /// Opens the search of the whole site.
 pub(super) const SEARCH_SITE: Task = Task {
     start: |page| {

@@ -58,7 +58,27 @@ fn each_right_answer_earns_an_equal_share_in_the_students_own_variant() {
     ];
     let results = grade_against(&sheet(), None, format!("Name;ID number;Answer\n{}", rows.join("\n")));
     let missed = format!("{:?}\n{}\n", results.missed_questions(), results.class_heading());
-    expect![[""]]
+    expect![[r#"
+        Ann [Some(2), Some(5)]
+        Bob [Some(0.67), Some(0)]
+        Copier [Some(2), Some(0)]
+        Cut [Some(2), Some(0)]
+        Edited [Some(2), None]
+        Twice [Some(2), Some(4)]
+        Run [Some(0), Some(0)]
+        Absent [Some(0), Some(0)]
+        [("q2", "Logs", 70), ("q1", "Vectors", 24)]
+        6 of 8 handed in graded work, with a mean of 2.95 of 7 points
+        Student;ID;Email;Total;Out of;Question q1;Reason q1;Link q1;Question q2;Reason q2;Link q2;Remarks
+        Ann;1001;;7;7;passed;;;passed;;;
+        Bob;1002;;0,67;7;partly right;"1 of 3 answers are right; Vector of b: (2, 0), not “=1+1”; Vector of c: (1, 1), no answer";;not attempted;;;
+        Copier;1003;;2;7;passed;;;failed;the link was made for the id 1001, and this student's id is 1003;;the link names the id 1001, which is not this student's
+        Cut;1004;;2;7;passed;;;failed;the link is cut short or damaged: it holds 1 of 2 answers;;
+        Edited;1005;;;7;passed;;;not graded;the answers are for another variant or version of the question;;
+        Twice;1006;;6;7;passed;;;partly right;"4 of 5 answers are right; S5 can win an election: yes, no answer";;
+        Run;1007;;0;7;not attempted;;;not attempted;;;the link answers nothing that is being graded
+        Absent;1008;;0;7;not attempted;;;not attempted;;;the row has no link to a run
+    "#]]
         .assert_eq(&(points(&results) + &missed + &results.class_csv("").replace(['\r', '\u{feff}'], "")));
 }
 
@@ -95,5 +115,15 @@ fn a_roster_gives_each_student_the_id_of_their_variant() {
         }
         Err(why) => why + "\n",
     };
-    expect![[""]].assert_eq(&String::from_iter(rosters.map(read)));
+    expect![[r#"
+        [("1001", ""), ("1002", "")]
+        [("ann", "ann"), ("bob", "bob")]
+        [("1001", "Ann Lee"), ("1002", "Bob Roy")]
+        [("ann@x.org", "Ann Lee")]
+        [("1001", "Lee, Ann")]
+        “r.csv”, line 3: the id 1001 is also in line 2
+        “r.csv”, line 3: wanted the student's id
+        “r.csv” has no students: wanted one row for each
+    "#]]
+    .assert_eq(&String::from_iter(rosters.map(read)));
 }

@@ -116,7 +116,7 @@ fn text_and_a_misplaced_link_are_reported_but_an_empty_cell_is_not() {
 fn lines_with_and_without_a_comma_are_one_list() {
     let list = format!("1001, {}\n1002 {}\n1003", hand_in("1001", "t.md"), hand_in("1002", "t.md"));
     let results = grade_against(&homework(), None, list);
-    assert_eq!(owners(&results), [" [1001] Some(1.into())", " [1002] Some(1.into())", " [1003] Some(0)"]);
+    assert_eq!(owners(&results), [" [1001] Some(1)", " [1002] Some(1)", " [1003] Some(0)"]);
     assert_eq!(results.warnings, [""; 0]);
 }
 

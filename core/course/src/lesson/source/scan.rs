@@ -27,7 +27,7 @@ pub(super) const COMMENT_SYNTAXES: [(&str, &str); 14] = [
 pub(super) type Edit = (Range<usize>, &'static str);
 
 /// Parses Markdown with the maths extension disabled, for text whose literal `$` signs have not yet been replaced by placeholders.
-pub(in crate::lesson) fn parse(text: &str) -> OffsetIter<'_> {
+pub(super) fn parse(text: &str) -> OffsetIter<'_> {
     Parser::new_ext(text, OPTIONS).into_offset_iter()
 }
 
