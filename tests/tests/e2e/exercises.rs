@@ -70,24 +70,23 @@ fn a_student_practises_on_a_phone_and_keeps_the_answers_through_a_reload() {
     const FIRST: &str = ".exercise-questions input";
     Visit::phone().still().run("practice", "#exercise/diagram", |page| {
         click_text(page, ".exercise-tools button", "Practise")?;
-        // The first event of a random diagram is never a receipt.
-        fill(page, FIRST, "1")?;
+        fill(page, FIRST, "98")?;
         assert_eq!(
             page.eval("return /\\d/.test(document.querySelector('.exercise-picture svg').textContent)")?,
             false
         );
         page.reload()?;
         click_text(page, ".exercise-practice button", "Check")?;
-        until_text(page, ".exercise-practice [role=status]", "Right: 1 of 18. Not answered: 17.")?;
+        until_text(page, ".exercise-practice [role=status]", "Right: 0 of 8. Not answered: 7.")?;
         // Another frame of the same tab may replace the stored answers. The answers on the screen must stay.
         page.eval("sessionStorage.clear()")?;
         fill(page, ".exercise-questions label:nth-child(2) input", "99")?;
         click_text(page, ".exercise-practice button", "Check")?;
-        until_text(page, ".exercise-practice [role=status]", "Right: 1 of 18. Not answered: 16.")?;
+        until_text(page, ".exercise-practice [role=status]", "Right: 0 of 8. Not answered: 6.")?;
         axe(page)?;
         assert_eq!(page.eval("return document.documentElement.scrollWidth <= innerWidth")?, true);
         click_text(page, ".exercise-practice button", "Show the answers")?;
-        says(page, ".exercise-answers", "Vector clocks")
+        says(page, ".exercise-answers", "Lamport time of a")
     });
 }
 

@@ -82,13 +82,13 @@ fn copy_by_hand_on_a_narrow_screen(page: &mut Page) -> Result<()> {
     page.wait_for(".layout:not([data-column])")
 }
 
-fn enter_id(page: &Page, id: &str) -> Result<()> {
+pub(crate) fn enter_id(page: &Page, id: &str) -> Result<()> {
     page.wait_for("#student-id")?;
     fill(page, "#student-id", id)?;
     page.click(".student-form .primary")?;
     says(page, ".lesson-student", id)
 }
 
-fn text_of(page: &Page, expression: &str) -> Result<String> {
+pub(crate) fn text_of(page: &Page, expression: &str) -> Result<String> {
     Ok(page.eval(&format!("return {expression}"))?.as_str().context("text")?.into())
 }

@@ -56,6 +56,7 @@ mod scenes;
 mod schedules;
 mod search_and_history;
 mod servers;
+mod sheets;
 mod side_panel;
 mod site_search;
 mod smoke;

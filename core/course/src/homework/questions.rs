@@ -52,9 +52,12 @@ impl Key {
         }
         let mistakes = self.question.parts.iter().enumerate().filter_map(|(index, part)| {
             let typed = reply.answers.get(index).map_or("", |answer| answer.trim());
-            let given =
-                if typed.is_empty() { "no answer".into() } else { format!("not “{}”", label(typed)) };
-            (!part.accepts(typed)).then(|| format!("{}: {}, {given}", part.title, part.answer))
+            let given = if typed.is_empty() {
+                "no answer".into()
+            } else {
+                format!("answered “{}”", label(typed))
+            };
+            (!part.accepts(typed)).then(|| format!("{}: {given}, should be {}", part.title, part.answer))
         });
         let problems = [format!("{} of {} answers are right", score.right, score.total)]
             .into_iter()

@@ -44,7 +44,7 @@ pub fn derive(markdown: &str, selection: &Selection) -> Result<String, String> {
     let mut next_block = 0;
     for (index, id) in tasks {
         // The first page also has the prose before the first run.
-        if index == 1 {
+        if blocks[0].kind == BlockKind::Run && blocks[1..index].iter().all(|block| block.kind.is_question()) {
             homework += &prose_before(&handout, &document, 0);
         }
         let run = blocks[..index].iter().rposition(|block| block.kind == BlockKind::Run).unwrap_or(0);

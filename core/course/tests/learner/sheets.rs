@@ -43,11 +43,11 @@ fn a_variant_depends_only_on_the_id_the_title_and_the_question() {
     let own = text(&sheet("Exam", ""), "1001");
     // Printed sheets and handed-in links depend on this.
     expect![[r#"
-        S1: 1 1 4
-        S2: 1 1 2 3 5
-        S3: 1 1 2 3
-        S4: 1 1 2 2
-        S5: 1 1
+        S1: 1 1 3
+        S2: 1 1 2 4 4
+        S3: 1 1 2
+        S4: 1 1 2
+        S5: 1 1 2 4 4
         ask: election, majority, safe
     "#]]
     .assert_eq(&own);
@@ -78,6 +78,11 @@ fn homework_has_its_questions_after_its_tasks_without_notes_or_explanations() {
     let part =
         |part: &Prose| part.question().map_or_else(|| part.plain_text(), |own| format!("[{}]", own.id));
     assert!(matches!(pages[0].next, Next::Task(_)));
+    let question = "```exercise-raft\nrandom: easy\n```\n```task";
+    let lesson = MIXED[MIXED.find("```run").unwrap()..].replace("```task", question);
+    let homework =
+        assignment::derive(&format!("# T\nThe setting.\n{lesson}"), &Selection::default()).unwrap();
+    assert!(homework.contains("The setting."), "{homework}");
     assert_eq!(
         Vec::from_iter(pages[1].prose.iter().map(part)),
         ["Week 3", "Before", "[q1]", "After", "Think.", "[sizes]"]

@@ -30,7 +30,8 @@ fn any_history(level: Level, dice: &mut Dice) -> Option<String> {
     let objects: &[&str] = level.among([&["x"], &["x", "y"], &["x", "y"]]);
     let turns = dice.shuffled((0..patterns.len()).flat_map(|process| vec![process; patterns[process].len()]));
     let mut values = vec![vec![0]; objects.len()];
-    let mut rows = Vec::from_iter((1..=patterns.len()).map(|number| format!("P{number}:")));
+    // The processes are numbered in the order in which they start, as the picture lists them.
+    let mut rows: Vec<(usize, String)> = vec![];
     let (mut writes, mut initial_reads) = (0, 0);
     for (slot, &process) in turns.iter().enumerate() {
         let done = turns[..slot].iter().filter(|own| **own == process).count();
@@ -48,10 +49,14 @@ fn any_history(level: Level, dice: &mut Dice) -> Option<String> {
         let overlaps =
             level == Level::Hard && turns.get(slot + 1).is_some_and(|next| *next != process) && dice.toss();
         let start = PITCH * slot;
-        rows[process] += &format!(
+        if done == 0 {
+            rows.push((process, format!("P{}:", rows.len() + 1)));
+        }
+        rows.iter_mut().find(|(own, _)| *own == process)?.1 += &format!(
             "  {operation} [{start}, {}]",
             if overlaps { start + PITCH + 1 } else { start + PITCH - 1 }
         );
     }
-    (initial_reads <= 3).then(|| format!("initially 0\n{}\n", rows.join("\n")))
+    (initial_reads <= 3)
+        .then(|| rows.into_iter().fold("initially 0\n".into(), |text: String, (_, row)| text + &row + "\n"))
 }

@@ -69,17 +69,14 @@ pub fn question(kind: Kind, level: Level, settings: &str, seed: u64) -> Result<S
         return Err(own.place.error("a random state is always possible, so ask for another topic"));
     }
     let (topics, dice) = (Vec::from_iter(asked.iter().map(|own| own.topic)), &mut Dice(Stream::new(seed, 0)));
-    let text = match kind {
-        Kind::History => history::text(level, &topics, dice),
-        Kind::Diagram => diagram::text(level, &topics, dice),
-        Kind::Raft => raft::text(level, dice),
-        Kind::Paxos => paxos::text(level, dice),
-        Kind::Quorums => quorums::text(level, &topics, dice),
+    let (text, proposals) = match kind {
+        Kind::History => (history::text(level, &topics, dice), String::new()),
+        Kind::Diagram => (diagram::text(level, &topics, dice), String::new()),
+        Kind::Raft => (raft::text(level, dice), String::new()),
+        Kind::Paxos => paxos::text(level, &topics, dice),
+        Kind::Quorums => (quorums::text(level, &topics, dice), String::new()),
     };
-    let words = asked.iter().map(|own| match own.topic {
-        Topic::Propose => paxos::ask_for_proposals(level, dice),
-        _ => own.word.into(),
-    });
+    let words = asked.iter().map(|own| if own.topic == Topic::Propose { &proposals } else { own.word });
     Ok(format!("{text}ask: {}\n", Vec::from_iter(words).join(", ")))
 }
 

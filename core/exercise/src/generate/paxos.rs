@@ -2,6 +2,7 @@
 
 use super::{Dice, Level};
 use crate::given::paxos::{Choice, read};
+use crate::question::Topic;
 use std::collections::BTreeSet;
 
 const VALUES: [&str; 3] = ["x", "y", "z"];
@@ -19,13 +20,23 @@ const fn size(level: Level) -> (usize, usize, usize) {
     level.among([(3, 3, 2), (5, 4, 2), (7, 6, 3)])
 }
 
-pub(super) fn text(level: Level, dice: &mut Dice) -> String {
-    // A value may have been chosen in two of three states, so that each of two values has that answer as often as neither.
-    let may_be_chosen = dice.below(3) > 0;
-    dice.until(|dice| {
+/// Returns the state's rows, and the words of an `ask:` line that select some majorities.
+pub(super) fn text(level: Level, topics: &[Topic], dice: &mut Dice) -> (String, String) {
+    // If a value may have been chosen, all majorities force that value. In the other states, the majorities force different values.
+    let may_be_chosen = topics != [Topic::Propose] && dice.toss();
+    // Three acceptors with two values have no majority that has accepted nothing.
+    let has_free_majority = !may_be_chosen && level != Level::Easy && dice.below(3) == 0;
+    let (count, _, value_count) = size(level);
+    let is_majority = |members: &u32| members.count_ones() as usize == count / 2 + 1;
+    let majorities = Vec::from_iter((0..1 << count).filter(is_majority));
+    let (acceptors, text) = dice.until(|dice| {
         let acceptors = any_state(level, dice);
         let values = BTreeSet::from_iter(acceptors.iter().filter_map(|own| Some(own.accepted?.1)));
-        if values.len() != size(level).2 || acceptors.iter().any(|own| own.promised == 0) {
+        if values.len() != value_count || acceptors.iter().any(|own| own.promised == 0) {
+            return None;
+        }
+        let forced = forced_values(&acceptors, &majorities);
+        if (forced.len() == 1) != may_be_chosen || forced.contains(&None) != has_free_majority {
             return None;
         }
         let row = |(number, own): (usize, &Acceptor)| {
@@ -33,8 +44,28 @@ pub(super) fn text(level: Level, dice: &mut Dice) -> String {
             format!("A{number}: promised {}{}\n", own.promised, accepted.unwrap_or_default())
         };
         let text = String::from_iter((1..).zip(&acceptors).map(row));
-        ((read(&text).ok()?.choice() != Choice::Nothing) == may_be_chosen).then_some(text)
-    })
+        ((read(&text).ok()?.choice() != Choice::Nothing) == may_be_chosen).then_some((acceptors, text))
+    });
+    let answer_count = forced_values(&acceptors, &majorities).len().min(ASKED_MAJORITIES);
+    let asked = dice.until(|dice| {
+        let asked = dice.shuffled(majorities.iter().copied())[..ASKED_MAJORITIES].to_vec();
+        (forced_values(&acceptors, &asked).len() == answer_count).then_some(asked)
+    });
+    let words = |majority: u32| {
+        format!("propose{}", String::from_iter(members(majority).map(|index| format!(" A{}", index + 1))))
+    };
+    (text, Vec::from_iter(BTreeSet::from_iter(asked.into_iter().map(words))).join(", "))
+}
+
+/// Returns the indices in a set that has one bit for each acceptor.
+fn members(set: u32) -> impl Iterator<Item = usize> {
+    (0..u32::BITS as usize).filter(move |index| set >> index & 1 == 1)
+}
+
+/// Returns the values that the majorities force on a proposer. `None` stands for any value.
+fn forced_values(acceptors: &[Acceptor], majorities: &[u32]) -> BTreeSet<Option<&'static str>> {
+    let highest = |majority: &u32| members(*majority).filter_map(|index| acceptors[index].accepted).max();
+    majorities.iter().map(|majority| highest(majority).map(|(_, value)| value)).collect()
 }
 
 /// Plays one ballot after another. Some acceptors promise it. If they are a majority, some acceptors accept its value.
@@ -54,16 +85,4 @@ fn any_state(level: Level, dice: &mut Dice) -> Vec<Acceptor> {
         }
     }
     acceptors
-}
-
-/// Returns the words of an `ask:` line that select some different majorities.
-pub(super) fn ask_for_proposals(level: Level, dice: &mut Dice) -> String {
-    let (count, mut majorities) = (size(level).0, BTreeSet::new());
-    while majorities.len() < ASKED_MAJORITIES {
-        majorities.insert(BTreeSet::from_iter(dice.shuffled(1..=count).into_iter().take(count / 2 + 1)));
-    }
-    let words = |members: &BTreeSet<usize>| {
-        format!("propose{}", String::from_iter(members.iter().map(|own| format!(" A{own}"))))
-    };
-    Vec::from_iter(majorities.iter().map(words)).join(", ")
 }

@@ -6,9 +6,16 @@ use crate::given::raft::{Fate, Logs};
 pub(super) fn text(level: Level, dice: &mut Dice) -> String {
     // As in Figure 8 of the paper, an entry on a majority may still be overwritten.
     let has_unsafe_majority = dice.toss();
+    // A bare majority of the servers can always win. More can win only if the logs in the middle are equally up to date.
+    let has_more_winners = dice.below(3) == 0;
     let logs = dice.until(|dice| {
         let logs = any_logs(level, dice);
-        (is_worth_asking(&logs, level) && can_lose_majority(&logs) == has_unsafe_majority).then_some(logs)
+        let count = logs.terms.len();
+        let winners = (0..count).filter(|server| logs.can_win(*server)).count();
+        let fits = (winners > count / 2 + 1) == has_more_winners
+            && is_worth_asking(&logs, level)
+            && can_lose_majority(&logs) == has_unsafe_majority;
+        fits.then_some(logs)
     });
     let row = |(name, log): (&String, &Vec<u64>)| {
         format!("{name}:{}\n", String::from_iter(log.iter().map(|term| format!(" {term}"))))

@@ -54,6 +54,12 @@ impl Question {
         }
         let mut titles = BTreeSet::new();
         question.parts.retain(|part| titles.insert(part.title.clone()));
+        if let Exercise::Diagram(diagram) = &question.exercise
+            && question.parts.iter().all(|part| part.topic != Topic::Lamport)
+        {
+            let needless = diagram.first_time_note();
+            question.premises.retain(|premise| Some(premise) != needless.as_ref());
+        }
         Ok(question)
     }
 

@@ -63,9 +63,30 @@ impl Part {
     pub fn accepts(&self, typed: &str) -> bool {
         match self.form {
             Form::Choice(_) => typed == self.answer,
-            Form::Numbers => has_numbers(typed, &numbers(&self.answer).unwrap_or_default()),
+            Form::Numbers => self.typed_numbers(typed).is_some_and(|own| numbers(&self.answer) == Some(own)),
             Form::Names => !typed.trim().is_empty() && names(typed) == names(&self.answer),
         }
+    }
+
+    /// Returns how to write the answer, if `typed` cannot be read as one. That sentence says nothing about the right answer.
+    pub fn spelling_help(&self, typed: &str) -> Option<String> {
+        let is_unread =
+            self.form == Form::Numbers && !typed.is_empty() && self.typed_numbers(typed).is_none();
+        is_unread.then(|| match items(&self.answer).count() {
+            1 => "Write one number.".into(),
+            count => format!("Write {count} numbers with commas."),
+        })
+    }
+
+    /// Reads as many numbers as the answer has, perhaps after a name and `=`. A vector of single digits needs no separators.
+    fn typed_numbers(&self, typed: &str) -> Option<Vec<u64>> {
+        let (typed, count) =
+            (typed.split_once('=').map_or(typed, |(_, value)| value), items(&self.answer).count());
+        let read = match Vec::from_iter(items(typed))[..] {
+            [digits] if count > 1 => digits.chars().map(|digit| digit.to_digit(10).map(u64::from)).collect(),
+            _ => numbers(typed),
+        };
+        read.filter(|own| own.len() == count)
     }
 }
 
@@ -76,13 +97,6 @@ fn items(text: &str) -> impl Iterator<Item = &str> {
 
 fn numbers(text: &str) -> Option<Vec<u64>> {
     items(text).map(|item| item.parse().ok()).collect()
-}
-
-/// Returns whether `typed` spells `wanted`, perhaps after a name and `=`. A vector of single digits needs no separators.
-fn has_numbers(typed: &str, wanted: &[u64]) -> bool {
-    let typed = typed.split_once('=').map_or(typed, |(_, value)| value);
-    let digits = String::from_iter(wanted.iter().map(u64::to_string));
-    numbers(typed).as_deref() == Some(wanted) || digits.len() == wanted.len() && items(typed).eq([&digits])
 }
 
 fn names(text: &str) -> BTreeSet<String> {

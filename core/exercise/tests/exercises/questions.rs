@@ -35,6 +35,15 @@ fn an_ask_line_selects_topics_and_names_in_its_own_order() {
 }
 
 #[test]
+fn only_an_answer_that_cannot_be_read_gets_help_and_only_asked_clocks_get_premises() {
+    let question = Question::read(Kind::Diagram, "P: a\nQ: b\na -> b\nask: vectors a").unwrap();
+    let has_help = |typed| question.parts[0].spelling_help(typed).is_some();
+    assert_eq!(["", "1, 0", "7, 7", "77"].map(has_help), [false; 4]);
+    assert_eq!(["1-0", "P=1, Q=0", "1, 0, 0", "1"].map(has_help), [true; 4]);
+    assert_eq!(question.premises, ["Vectors count every event, in the order P, Q."]);
+}
+
+#[test]
 fn a_vector_and_a_set_are_accepted_in_their_ordinary_spellings() {
     let parts = Question::read(Kind::Diagram, "P: a b\nQ: c d\na -> c\nb ?\na ?\nask: vectors c, concurrent")
         .unwrap()
@@ -116,7 +125,7 @@ fn a_line_that_changes_a_right_answer_changes_the_premises() {
             }
         }
     }
-    expect!["345"].assert_eq(&changed.to_string());
+    expect!["350"].assert_eq(&changed.to_string());
 }
 
 #[test]

@@ -115,12 +115,19 @@ impl Copy<'_> {
             earlier.question().is_none() && (is_heading(earlier) || !is_heading(later))
         });
         let of_section = |section: &[Prose]| match section.last().and_then(Prose::question) {
-            Some(block) if self.is_key => question::key(text(&section[..section.len() - 1]), block, width),
+            Some(block) if self.is_key => {
+                vec![question::answers(text(&section[..section.len() - 1]), block, width)]
+            }
             Some(block) => vec![question::blank(text(&section[..section.len() - 1]), block, width)],
             None if self.is_key => vec![],
             None => section.chunk_by(|earlier, _| is_heading(earlier)).map(text).collect(),
         };
-        sections.flat_map(of_section).collect()
+        // A key has all answers first, so that one page serves for marking.
+        let explained = self.prose.iter().filter_map(Prose::question).filter(|_| self.is_key);
+        sections
+            .flat_map(of_section)
+            .chain(explained.flat_map(|block| question::reasons(block, width)))
+            .collect()
     }
 
     fn heading(&self, width: f64) -> Picture {

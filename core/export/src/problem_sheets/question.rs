@@ -22,23 +22,32 @@ const WRITING_WIDTH: f64 = 110.0;
 /// Returns the question under its `intro`, with an empty field for each answer.
 pub(super) fn blank(intro: Block, block: &QuestionBlock, width: f64) -> Block {
     let question = block.question();
-    let premises = format!("{} {}.", question.premises.join(" "), counted(block.points as usize, "point"));
+    let points = flow::text(&format!("of {}", counted(block.points as usize, "point")), FONT, Color::Ink);
+    let (points, mut mark) = (flow::row([writing_line(40.0), points], GAP, Anchor::End), Block::default());
+    let corner = Point::new(width - points.width, 0.0);
+    mark.add(Block::of(points, 1.0), corner);
     let fields = grid(question.parts.iter().map(|part| (part, field(&part.form))), WRITING_HEIGHT, width);
     let blocks = [
         intro,
         picture(&question, &Question::EVIDENCE, ZOOM, width),
-        note(&premises, width),
-        Block::of(fields.padded(0.0, GAP), 1.0),
+        note(&question.premises.join(" "), width),
+        Block::of(fields, 1.0),
+        mark,
     ];
     Block::column(blocks, GAP)
 }
 
-/// Returns the answers under their `intro`, followed by a picture for each reason. A page may end between two of the blocks.
-pub(super) fn key(intro: Block, block: &QuestionBlock, width: f64) -> Vec<Block> {
+/// Returns the answers under their `intro`, and the points that they earn.
+pub(super) fn answers(intro: Block, block: &QuestionBlock, width: f64) -> Block {
     let question = block.question();
     let answers = question.parts.iter().map(|part| (part, flow::text(&part.answer, FONT.bold(), Color::Ink)));
     let answers = Block::of(grid(answers, FONT.line_height() + 3.0, width), 1.0);
-    let answers = Block::column([intro, answers, note(&marking_rule(block), width)], GAP);
+    Block::column([intro, answers, note(&marking_rule(block), width)], GAP)
+}
+
+/// Returns the rows of pictures that show the reasons, under a heading. A page may end between two rows.
+pub(super) fn reasons(block: &QuestionBlock, width: f64) -> Vec<Block> {
+    let question = block.question();
     let mut groups: Vec<Vec<&Part>> = vec![];
     for part in &question.parts {
         match groups.iter_mut().find(|group| group[0].evidence == part.evidence) {
@@ -62,7 +71,11 @@ pub(super) fn key(intro: Block, block: &QuestionBlock, width: f64) -> Vec<Block>
         }
         row
     };
-    [answers].into_iter().chain(groups.chunks(columns).map(row)).collect()
+    let heading =
+        flow::paragraph(&format!("Reasons: {}", block.title), FONT.bold(), Color::Ink, width, Anchor::Start);
+    let mut rows = groups.chunks(columns).map(row);
+    let first = Block::column([Block::of(heading, 1.0)].into_iter().chain(rows.next()), GAP);
+    [first].into_iter().chain(rows).collect()
 }
 
 /// Lists the points for each number of right answers.

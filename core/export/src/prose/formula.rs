@@ -60,9 +60,7 @@ fn row(parts: &[Prose], font: Font) -> Option<Picture> {
     let bracket_font = Font::new((height * 0.75).max(font.size));
     let sized = parts.iter().zip(pictures).map(|(part, picture)| match part {
         Prose::Element(Tag::Math(..), content) if matches!(&content[..], [Prose::Text(sign)] if BRACKETS.contains(sign)) => {
-            // The layout takes a symbol outside the site's font to be as wide as it is high.
-            let bracket = flow::text(&part.plain_text(), bracket_font, Color::Ink);
-            Picture { width: bracket.width.min(bracket_font.size * 0.45), ..bracket }
+            flow::text(&part.plain_text(), bracket_font, Color::Ink)
         }
         _ => picture,
     });

@@ -91,6 +91,9 @@ impl Font {
         match character {
             ' '..='~' => ascii[character as usize - 32],
             '\u{a0}' | '\u{202f}' => ascii[0],
+            // The site's font lacks these narrow symbols. The widths are those of the exports' font.
+            '⌈'..='⌋' | '⟨' | '⟩' => 390,
+            '∣'..='∥' => 500,
             _ => match widths::SYMBOLS.chars().position(|symbol| symbol == character) {
                 Some(index) => widths::SYMBOL_WIDTHS[index],
                 None if character < '\u{2100}' => self.advance('0'),

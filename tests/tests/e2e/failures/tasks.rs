@@ -416,7 +416,9 @@ pub(super) const SLIDES: Task = Task {
 
 pub(super) const ROSTER: Task = Task {
     start: |page| {
-        from_header(page, "Print sheets and keys")?;
+        for_lecturers(page, "Print sheets and keys")?;
+        page.wait_for("#printed-lesson")?;
+        upload(page, "#printed-lesson", "exam.md", "# Exam\n~~~exercise-raft\nrandom: easy\n~~~")?;
         page.wait_for("#print-roster")?;
         upload(page, "#print-roster", "class.csv", "1001\n1002\n")
     },

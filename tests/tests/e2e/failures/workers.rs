@@ -55,10 +55,7 @@ const COURSE: &[Session] = &[
     ("?lesson=manual/examples/lost-write.md", &[("CheckVariant", OPEN_LESSON)]),
     ("?lesson=course/challenge-quorum.md", &[("CheckProtection", PROTECTION)]),
     ("?lesson=course/challenge-quorum.md&present=1", &[("ExportSlides", SLIDES)]),
-    (
-        "?lesson=manual/examples/sheet-time.md&student=1",
-        &[("ReadRoster", ROSTER), ("ExportSheets", SHEETS)],
-    ),
+    ("#raft", &[("ReadRoster", ROSTER), ("ExportSheets", SHEETS)]),
     (ECHO_LAB, &[("MakeHandout", HANDOUT)]),
 ];
 const PROGRAMS: &[Session] = &[(

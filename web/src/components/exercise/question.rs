@@ -81,7 +81,9 @@ pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
                 }
                 <div class="button-row">
                     if props.on_check.is_some() && !question.parts.is_empty() {
-                        <button type="submit" class="button primary" disabled={explained.is_some()}>{ "Check" }</button>
+                        if explained.is_none() {
+                            <button type="submit" class="button primary">{ "Check" }</button>
+                        }
                         <button type="button" class="button" onclick={on_key}>
                             { if explained.is_some() { "Hide the answers" } else { "Show the answers" } }
                         </button>
@@ -113,7 +115,11 @@ fn field(part: &Part, answer: &str, result: Option<bool>, on_change: Option<Call
     };
     let is_short = part.form == Form::Numbers && part.title.len() < 24;
     html! {
-        <label class={is_short.then_some("is-short")}><span>{ &part.title }</span>{ verdict(result) }{ control }</label>
+        <label class={is_short.then_some("is-short")}><span>{ &part.title }</span>{ verdict(result) }{ control }
+            if let Some(help) = part.spelling_help(answer) {
+                <small>{ help }</small>
+            }
+        </label>
     }
 }
 

@@ -112,9 +112,13 @@ pub fn read_students(File { name, bytes }: &File) -> Result<Vec<(StudentId, Stud
         let number = list.number_field.and_then(|column| row.fields.get(column));
         let cell = number.or_else(|| [id, email, student_name].into_iter().find(|cell| !cell.is_empty()));
         let place = format!("“{name}”, line {}", row.line);
-        let id = cell
-            .and_then(|cell| ids::in_cell(cell))
-            .ok_or_else(|| format!("{place}: wanted the student's id"))?;
+        let id = cell.and_then(|cell| ids::in_cell(cell)).ok_or_else(|| {
+            let found = cell
+                .filter(|cell| !cell.is_empty())
+                .map(|cell| format!(", not “{}”", label(cell)))
+                .unwrap_or_default();
+            format!("{place}: wanted the student's id{found}")
+        })?;
         if let Some(line) = lines.insert(id.clone(), row.line) {
             return Err(format!("{place}: the id {id} is also in line {line}"));
         }

@@ -71,11 +71,11 @@ fn each_right_answer_earns_an_equal_share_in_the_students_own_variant() {
         6 of 8 handed in graded work, with a mean of 2.95 of 7 points
         Student;ID;Email;Total;Out of;Question q1;Reason q1;Link q1;Question q2;Reason q2;Link q2;Remarks
         Ann;1001;;7;7;passed;;;passed;;;
-        Bob;1002;;0,67;7;partly right;"1 of 3 answers are right; Vector of b: (2, 0), not “=1+1”; Vector of c: (1, 1), no answer";;not attempted;;;
+        Bob;1002;;0,67;7;partly right;"1 of 3 answers are right; Vector of b: answered “=1+1”, should be (2, 0); Vector of c: no answer, should be (1, 1)";;not attempted;;;
         Copier;1003;;2;7;passed;;;failed;the link was made for the id 1001, and this student's id is 1003;;the link names the id 1001, which is not this student's
         Cut;1004;;2;7;passed;;;failed;the link is cut short or damaged: it holds 1 of 2 answers;;
         Edited;1005;;;7;passed;;;not graded;the answers are for another variant or version of the question;;
-        Twice;1006;;6;7;passed;;;partly right;"4 of 5 answers are right; S5 can win an election: yes, no answer";;
+        Twice;1006;;6;7;passed;;;partly right;"4 of 5 answers are right; S5 can win an election: no answer, should be yes";;
         Run;1007;;0;7;not attempted;;;not attempted;;;the link answers nothing that is being graded
         Absent;1008;;0;7;not attempted;;;not attempted;;;the row has no link to a run
     "#]]

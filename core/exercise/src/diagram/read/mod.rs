@@ -153,17 +153,12 @@ pub(super) fn finish(mut diagram: Diagram, places: &[Place]) -> Result<Diagram, 
             "the message {name} is received before it is sent, directly or through other messages"
         )));
     }
-    let first_time = usize::from(!diagram.starts_at_zero);
     let counted = if diagram.shown_clocks == Clocks::Sends {
         "Vectors count only sends"
     } else {
         "Vectors count every event"
     };
-    if diagram.start_times.is_empty() {
-        diagram
-            .notes
-            .push(format!("A first event has the Lamport time {first_time}, unless it is a receipt."));
-    }
+    diagram.notes.extend(diagram.first_time_note());
     diagram.notes.push(format!("{counted}, in the order {}.", diagram.processes.join(", ")));
     if diagram.messages.iter().any(Message::is_holding) {
         diagram.notes.push("A dashed arrow holds a message back from its receipt until its delivery.".into());
@@ -176,6 +171,16 @@ pub(super) fn finish(mut diagram: Diagram, places: &[Place]) -> Result<Diagram, 
         diagram.notes.push("A message with a receipt but no delivery is taken to be still held back.".into());
     }
     Ok(diagram)
+}
+
+impl Diagram {
+    /// Returns the note on where Lamport clocks start, unless the text gives start times.
+    pub(crate) fn first_time_note(&self) -> Option<String> {
+        let time = usize::from(!self.starts_at_zero);
+        self.start_times
+            .is_empty()
+            .then(|| format!("A first event has the Lamport time {time}, unless it is a receipt."))
+    }
 }
 
 pub(super) fn check_size(processes: usize, events_or_messages: usize, place: Place) -> Result<(), ReadError> {

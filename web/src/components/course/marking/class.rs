@@ -94,12 +94,12 @@ fn missed_questions(results: &Results) -> Html {
     html! {
         if !missed.is_empty() {
             <table class="marking-missed">
-                <caption>{ "Missed most: the share of answers that were wrong or missing" }</caption>
+                <caption>{ "Missed most, among those who handed in" }</caption>
                 <tbody>
                     for (id, title, percent) in missed {
                         <tr>
                             <th scope="row">{ id }</th>
-                            <td><meter aria-hidden="true" max="100" value={percent.to_string()} />{ format!(" {percent} %") }</td>
+                            <td><meter aria-hidden="true" max="100" optimum="0" low="25" high="50" value={percent.to_string()} />{ format!(" {percent} %") }</td>
                             <td>{ title }</td>
                         </tr>
                     }
@@ -181,7 +181,10 @@ fn task_cell(results: &Results, mark: &Mark, task: usize, link_prefix: &str) -> 
             if let Some(link) = link {
                 <a href={format!("{link_prefix}{link}")} target="_blank" rel="noopener" aria-label={description}>{ "Open" }</a>
             }
-            { reason(&results.reason(result)) }
+            // A question's many mistakes are in the table of answers.
+            if result.answer.is_none_or(|index| results.answers[index].score.is_none()) {
+                { reason(&results.reason(result)) }
+            }
         </td>
     }
 }

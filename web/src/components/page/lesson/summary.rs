@@ -23,7 +23,7 @@ pub(super) fn Summary() -> Html {
             ("Predictions right", (state.correct_predictions(), state.lesson.predictions().count()))
         }),
         Some(("Tasks solved", (state.passed_tasks(), state.lesson.tasks().count()))),
-        Some(("Questions answered", (state.answered_questions(), state.lesson.questions().count()))),
+        Some(("Questions fully answered", (state.answered_questions(), state.lesson.questions().count()))),
         state.points().map(|points| {
             (if state.lesson.questions().next().is_some() { "Points for tasks" } else { "Points" }, points)
         }),
