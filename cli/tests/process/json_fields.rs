@@ -53,13 +53,20 @@ const EXAMPLES: [(&str, &[&str]); 16] = [
     (
         "lesson check",
         &[
-            "constructs.md warning.md",
+            "constructs.md warning.md sheet.md",
             "variants.md --students students.txt",
             "challenge-clocks.md --protections",
             "lab-keys.md --mutants",
         ],
     ),
-    ("grade", &["lost-write.md answers.csv --time-limit 1ns", "lab.md submissions.zip --seed 7 --shard 1/2"]),
+    (
+        "grade",
+        &[
+            "lost-write.md answers.csv --time-limit 1ns",
+            "sheet-homework.txt sheet.csv",
+            "lab.md submissions.zip --seed 7 --shard 1/2",
+        ],
+    ),
     (
         "maelstrom check",
         &[

@@ -133,7 +133,7 @@ fn sheets_and_keys_are_two_files_and_web_pages_for_a_name_that_the_font_lacks() 
     let folder = Folder::new("lesson-sheets");
     folder.write("a.md", "# Exam\n```exercise-raft\nrandom: easy\n```\n");
     let (status, _, notes) = folder.run("lesson sheets a.md --copies 3 -o a.pdf");
-    assert_eq!((status, notes.trim()), (0, "Wrote 3 sheets to a.pdf, and the keys to a-keys.pdf."));
+    assert_eq!((status, notes.trim()), (0, "note: Wrote 3 sheets to a.pdf, and the keys to a-keys.pdf."));
     assert!(["a.pdf", "a-keys.pdf"].iter().all(|name| folder.read(name).starts_with(b"%PDF-1.4")));
 
     folder.write("class.csv", "Name,ID number\n李明,1001\n");

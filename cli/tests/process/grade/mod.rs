@@ -21,11 +21,15 @@ const ANSWERS: &str = "../docs/examples/answers.csv";
 fn a_pipe_gets_json_that_does_not_depend_on_the_threads() {
     let result = json(&format!("grade {LESSON} {ANSWERS} --threads 1"), "");
     assert_eq!(result, json(&format!("grade {LESSON} {ANSWERS} --threads 5 --task lose-write"), ""));
-    assert_eq!(result["totals"], json!({ "answers": 8, "passed": 3, "failed": 5, "identical": 2 }));
+    assert_eq!(
+        result["totals"],
+        json!({ "answers": 8, "passed": 3, "partly_right": 0, "failed": 5, "identical": 2 })
+    );
     assert_eq!(result["identical_groups"], json!([[2, 4]]));
     let mut first = result["answers"][0].clone();
     assert!(first["link"].take().as_str().unwrap().ends_with("@48"));
     let wanted = json!({
+        "score": null,
         "line": 2, "student": { "name": "Student 1", "id": "1001", "email": "" }, "task": "lose-write", "result": "pass",
         "goal_reached": true, "goal_step": 48, "faults": 1, "start_changed": false, "settings_changed": false,
         "problems": [], "identical_group": 1, "same_as_sample_solution": false, "notes": [], "link": null,
@@ -71,7 +75,7 @@ fn unusable_input_is_refused_in_one_line() {
         ("a.md long.csv", "“long.csv” has more than 10000 rows"),
         ("a.md b.csv", "there is no file “b.csv”"),
         ("a.md a.csv --task 2", "the lesson has no task “2”: wanted one of lose-write"),
-        ("no-task.md a.csv", "the lesson has no task, and only tasks are graded"),
+        ("no-task.md a.csv", "the lesson has no task and no question to grade"),
         ("wrong.md a.csv", "the lesson has a mistake: wrong.md:4:6: "),
         ("- -", "only one of the lesson and the answers can be standard input"),
     ] {

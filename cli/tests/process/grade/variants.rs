@@ -45,7 +45,10 @@ fn two_hundred_students_get_importable_marks_and_a_copied_link_none() {
     folder.write("submissions.zip", zipped(&files));
 
     let result = graded(&folder, "worksheet.csv");
-    assert_eq!(result["totals"], json!({ "answers": 380, "passed": 377, "failed": 3, "identical": 4 }));
+    assert_eq!(
+        result["totals"],
+        json!({ "answers": 380, "passed": 377, "partly_right": 0, "failed": 3, "identical": 4 })
+    );
     assert_eq!(
         [&result["id_column"], &result["identical_groups"]],
         [&json!(3), &json!([[2, 201], [2, 201]])]

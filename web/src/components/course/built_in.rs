@@ -33,7 +33,7 @@ pub struct BuiltInLesson {
     pub(super) part: String,
     /// An estimate of the time that the lesson takes.
     pub(super) minutes: usize,
-    /// For a challenge, the weighted length of its solutions, as `docs/course.md` defines it.
+    /// For a challenge, the weighted length of its solutions, as `CONTRIBUTING.md` defines it.
     #[serde(default)]
     pub(super) difficulty: usize,
     #[serde(default, rename = "challenge")]
