@@ -41,7 +41,7 @@ fn a_sheet_is_set_answered_without_verdicts_and_marked_with_partial_credit() {
         fill(page, "#marking-link", &homework)?;
         fill(page, "#marking-pasted", &format!("1001 {answers}"))?;
         grade(page)?;
-        says(page, ".marking-class [data-task=q1]", "Partly right: 1.50 of 3")?;
+        says(page, ".marking-class tbody [data-task=q1]", "Partly right: 1.50 of 3")?;
         says(page, ".marking-missed tr", "100 %Logs")?;
         axe(page)
     });
