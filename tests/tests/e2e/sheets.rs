@@ -26,9 +26,9 @@ fn a_sheet_is_set_answered_without_verdicts_and_marked_with_partial_credit() {
         enter_id(page, "1001")?;
         page.wait_for(FIELDS[0])?;
         fill(page, FIELDS[0], "[1 0]")?;
-        fill(page, FIELDS[1], "1-1")?;
+        fill(page, FIELDS[1], "1 1 1")?;
         page.reload()?;
-        says(page, ".exercise-questions small", "Write 2 numbers")?;
+        says(page, ".exercise-questions small", "Write only 2 numbers")?;
         assert_eq!(page.count(".lesson-question :is(button, .explained, .unexplained)")?, 0);
         axe(page)?;
         assert_eq!(page.eval("return document.documentElement.scrollWidth <= innerWidth")?, true);

@@ -60,6 +60,7 @@ impl Diagram {
         );
         Part::new(Topic::Vectors, Form::Numbers, row.showing(Evidence::Clocks(self.vector_clocks())))
             .about([self.event_name(event)])
+            .with_components(self.processes.clone())
     }
 
     /// Names the events from whose clocks an event's clock follows.

@@ -28,6 +28,8 @@ pub struct Part {
     pub topic: Topic,
     /// The events, servers or acceptors that the part is about.
     pub(super) names: Vec<String>,
+    /// For a vector, the process of each of its numbers.
+    components: Vec<String>,
 }
 
 /// How a student answers a [`Part`].
@@ -45,7 +47,7 @@ impl Part {
     /// Creates the part whose answer is the verdict of `row`.
     pub(crate) fn new(topic: Topic, form: Form, row: Row) -> Self {
         let Row { title, verdict: answer, reason, evidence, .. } = row;
-        Self { title, form, answer, reason, evidence, topic, names: vec![] }
+        Self { title, form, answer, reason, evidence, topic, names: vec![], components: vec![] }
     }
 
     /// Creates the part that asks whether `row` holds; `None` if the row does not say.
@@ -57,6 +59,11 @@ impl Part {
     /// Sets the names by which an `ask:` line can select the part.
     pub(crate) fn about(self, names: impl IntoIterator<Item = String>) -> Self {
         Self { names: names.into_iter().collect(), ..self }
+    }
+
+    /// Sets the names with which a student may label the numbers of a vector.
+    pub(crate) fn with_components(self, components: Vec<String>) -> Self {
+        Self { components, ..self }
     }
 
     /// Returns whether a student's answer is right.
@@ -74,19 +81,34 @@ impl Part {
             self.form == Form::Numbers && !typed.is_empty() && self.typed_numbers(typed).is_none();
         is_unread.then(|| match items(&self.answer).count() {
             1 => "Write one number.".into(),
-            count => format!("Write {count} numbers with commas."),
+            count => format!("Write only {count} numbers, with commas."),
         })
     }
 
     /// Reads as many numbers as the answer has, perhaps after a name and `=`. A vector of single digits needs no separators.
     fn typed_numbers(&self, typed: &str) -> Option<Vec<u64>> {
-        let (typed, count) =
+        let (value, count) =
             (typed.split_once('=').map_or(typed, |(_, value)| value), items(&self.answer).count());
-        let read = match Vec::from_iter(items(typed))[..] {
+        let read = match Vec::from_iter(items(value))[..] {
+            [word] if word.contains(['-', '/']) => {
+                word.split(['-', '/']).map(|own| own.parse().ok()).collect()
+            }
             [digits] if count > 1 => digits.chars().map(|digit| digit.to_digit(10).map(u64::from)).collect(),
-            _ => numbers(typed),
+            _ => numbers(value),
         };
-        read.filter(|own| own.len() == count)
+        let labelled = || self.labelled_numbers(typed).or_else(|| self.labelled_numbers(value));
+        read.filter(|own| own.len() == count).or_else(labelled)
+    }
+
+    /// Reads a vector such as `Q: 1, P: 0`, which names each process once, in any order.
+    fn labelled_numbers(&self, typed: &str) -> Option<Vec<u64>> {
+        let spaced = typed.replace([':', '='], " ");
+        let words = Vec::from_iter(items(&spaced));
+        let number_of = |process: &String| {
+            words.as_chunks().0.iter().find(|[name, _]| name.eq_ignore_ascii_case(process))?[1].parse().ok()
+        };
+        let is_complete = !words.is_empty() && words.len() == 2 * self.components.len();
+        is_complete.then(|| self.components.iter().map(number_of).collect())?
     }
 }
 

@@ -39,7 +39,10 @@ fn only_an_answer_that_cannot_be_read_gets_help_and_only_asked_clocks_get_premis
     let question = Question::read(Kind::Diagram, "P: a\nQ: b\na -> b\nask: vectors a").unwrap();
     let has_help = |typed| question.parts[0].spelling_help(typed).is_some();
     assert_eq!(["", "1, 0", "7, 7", "77"].map(has_help), [false; 4]);
-    assert_eq!(["1-0", "P=1, Q=0", "1, 0, 0", "1"].map(has_help), [true; 4]);
+    assert_eq!(["-1", "P=1, R=0", "1, 0, 0", "1"].map(has_help), [true; 4]);
+    let is_right = |typed| question.parts[0].accepts(typed);
+    assert_eq!(["1-0", "1/0", "P=1, Q=0", "q:0 p:1", "a = (P: 1, Q: 0)"].map(is_right), [true; 5]);
+    assert_eq!(["0-1", "Q=1, P=0", "P=1, P=1", "P: 1"].map(is_right), [false; 4]);
     assert_eq!(question.premises, ["Vectors count every event, in the order P, Q."]);
 }
 

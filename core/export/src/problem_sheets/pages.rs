@@ -84,7 +84,7 @@ pub(super) struct Copy<'a> {
 }
 
 impl Copy<'_> {
-    /// Returns the pages. A sheet of several pages has an even number, so that two-sided printing gives each student their own paper.
+    /// Returns the pages. A copy of several pages has an even number, so that two-sided printing gives each student their own paper.
     pub(super) fn lay_out(&self) -> Vec<Layout> {
         let (width, height) =
             (f64::from(self.size.width) - 2.0 * MARGIN, f64::from(self.size.height) - 2.0 * MARGIN);
@@ -97,8 +97,9 @@ impl Copy<'_> {
                 _ => pages.push(block),
             }
         }
-        if !self.is_key && pages.len() > 1 && pages.len() % 2 == 1 {
-            pages.push(Block::of(flow::text("This page is for your working.", FONT, Color::Ink2), 1.0));
+        if pages.len() > 1 && pages.len() % 2 == 1 {
+            let text = if self.is_key { "This page is empty." } else { "This page is for your working." };
+            pages.push(Block::of(flow::text(text, FONT, Color::Ink2), 1.0));
         }
         let count = pages.len();
         (1..)

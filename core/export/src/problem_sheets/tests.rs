@@ -52,7 +52,7 @@ fn each_question_is_whole_on_one_page_and_each_page_has_the_id() {
     let lesson = hard_sheet();
     for (id, paper) in [("ann", Paper::A4), ("17", Paper::Letter)] {
         let pages = lay_out(&lesson, id, paper, false);
-        assert_eq!(pages.len() % 2, 0);
+        assert_eq!((pages.len() % 2, lay_out(&lesson, id, paper, true).len() % 2), (0, 0));
         for block in lesson.questions().map(|own| own.for_student(&StudentId::parse(id).unwrap())) {
             let page = pages.iter().map(text_of).find(|text| text.contains(&block.title)).unwrap();
             assert!(block.question().parts.iter().all(|part| page.contains(&part.title)), "{page}");
