@@ -33,7 +33,7 @@ pub struct Assignment {
     pub title: String,
     /// Its tasks, in the example variant.
     pub tasks: Vec<Task>,
-    /// Its questions, in the example variant.
+    /// The lesson's questions, in the example variant.
     pub questions: Vec<QuestionBlock>,
     /// Its text, from which each student's variant is built.
     pub markdown: String,
@@ -86,7 +86,7 @@ impl Assignment {
         self.questions.iter().filter(|question| self.is_selected(&question.id))
     }
 
-    /// Returns the index of the task that is graded, if nothing else is. Fails if nothing at all is graded.
+    /// Returns the task's index if only one task and no question is graded. Fails if no task and no question is graded.
     fn only_task(&self) -> Result<Option<usize>, String> {
         match (&Vec::from_iter(self.graded_tasks())[..], self.graded_questions().next(), &self.selected) {
             ([], None, Some(id)) if self.ids().next().is_some() => {

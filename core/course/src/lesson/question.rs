@@ -22,17 +22,17 @@ const PARTS_MAX: usize = 40;
 /// A question of a lesson, in one student's variant.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct QuestionBlock {
-    /// Its name in links and results. No task or other question of the lesson has this id.
+    /// The question's name in links and results. No task or other question of the lesson has this id.
     pub id: String,
-    /// The line of its block, from 1.
+    /// The line of the question's block, from 1.
     pub line: u32,
-    /// The heading above it, or else the name of its kind.
+    /// The heading above the question, or else the name of the exercise's kind.
     pub title: String,
-    /// The kind of its exercise.
+    /// The kind of the exercise.
     pub kind: Kind,
     /// The exercise, with its `ask:` lines. [`Question::read`] accepts it.
     pub text: String,
-    /// The number of answers that it asks for.
+    /// The number of answers that the question asks for.
     pub part_count: usize,
     /// The points for all answers.
     pub points: u32,

@@ -165,12 +165,14 @@ fn a_send_waits_for_its_receiver_and_a_cut_slants_little() {
 
 #[test]
 fn a_long_label_takes_room_only_at_its_own_arrow() {
+    // A diagram with this many events does not grow as a whole.
+    let further = String::from_iter((1..=30).map(|number| format!(" x{number}")));
     let width = |label: &str| {
-        let text = format!("P: a b c d e f\nQ: g h i j k l\n\"{label}\": a -> g; b -> h; l -> f");
+        let text = format!("P: a b c d e f{further}\nQ: g h i j k l\n\"{label}\": a -> g; b -> h; l -> f");
         DiagramLayout::new(&read(&text).unwrap(), &Evidence::Nothing, 300.0).picture().width
     };
     let [long, longer] = [20, 40].map(|count| width(&"n".repeat(count)));
-    assert!((1.0..200.0).contains(&(longer - long)), "{long} {longer}");
+    assert!((100.0..200.0).contains(&(longer - long)), "{long} {longer}");
 }
 
 #[test]
