@@ -10,6 +10,7 @@ use playground_service::Task;
 use playground_service::lab::Tester;
 use serde::{Deserialize, Serialize};
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::mpsc::{self, RecvTimeoutError};
 use std::sync::{Arc, LazyLock};
 use std::time::{Duration, Instant};
 
@@ -116,6 +117,29 @@ pub(crate) fn drive<T: Task>(
         }
     }
     None
+}
+
+/// Does work that cannot count its progress. Meanwhile a terminal shows `label` and the time so far.
+pub(crate) fn with_spinner<T>(environment: Environment, label: &str, work: impl FnOnce() -> T) -> T {
+    if !environment.is_error_terminal {
+        return work();
+    }
+    let (is_running, has_ended) = mpsc::channel::<()>();
+    std::thread::scope(|scope| {
+        scope.spawn(move || {
+            let (started, mut spinner) = (Instant::now(), None);
+            while has_ended.recv_timeout(BAR_DELAY) == Err(RecvTimeoutError::Timeout) {
+                let message = format!("{label}: {} s", started.elapsed().as_secs());
+                let spinner = spinner.get_or_insert_with(ProgressBar::new_spinner);
+                spinner.set_message(message);
+                spinner.tick();
+            }
+            spinner.inspect(ProgressBar::finish_and_clear);
+        });
+        // Dropping the sender ends the thread, also after a panic.
+        let _is_running = is_running;
+        work()
+    })
 }
 
 /// Starts a thread pool, and returns a function that runs jobs on the pool and waits for them all.

@@ -70,15 +70,15 @@ class Instance {
   /**
    * Starts QuickJS and evaluates the runtime. Returns its entry point, and a copy of the memory.
    *
-   * @param {string} runtime
+   * @param {boolean} isChecked See `RUNTIME` in `core/program/src/interpreter.rs`.
    * @param {number} memoryBytesMax
    */
-  start(runtime, memoryBytesMax) {
+  start(isChecked, memoryBytesMax) {
     const exports = this.#exports;
     exports._initialize();
     exports.qjs_init();
     // The script has the same name natively, and a program can read it in a stack.
-    const start = this.#checked(exports.qjs_eval(...this.#write(runtime), this.#write("eval_script")[0], 0));
+    const start = this.#checked(exports.qjs_eval(...this.#write(`${RUNTIME}.bind(null, ${isChecked})`), this.#write("eval_script")[0], 0));
     const entryPoint = this.#apply(start, exports.qjs_new_host_function(...this.#write("math"), 3));
     exports.qjs_set_interrupt_handler(1);
     exports.qjs_set_memory_limit(memoryBytesMax);
@@ -216,13 +216,17 @@ function allocated(pointer) {
 export async function startInterpreter(wasm, [math, memoryBytesMax, pollsMax]) {
   const module = await WebAssembly.compile(wasm);
   /** @type {Instance | undefined} */
-  let instance = new Instance(module, math, pollsMax);
-  const { entryPoint, snapshot } = instance.start(RUNTIME, memoryBytesMax);
+  let instance;
+  /** @type {Map<boolean, ReturnType<Instance["start"]>>} The started runtimes, by whether they check their program. */
+  const runtimes = new Map();
+  let isChecked = true;
   return (input) => {
-    if (instance?.calls && input.startsWith("load")) instance = undefined;
-    instance ??= new Instance(module, math, pollsMax).restore(snapshot);
+    if (input.startsWith("load")) [instance, isChecked] = [undefined, !input.startsWith("load-built-in ")];
+    const runtime = runtimes.get(isChecked) ?? new Instance(module, math, pollsMax).start(isChecked, memoryBytesMax);
+    runtimes.set(isChecked, runtime);
+    instance ??= new Instance(module, math, pollsMax).restore(runtime.snapshot);
     try {
-      return instance.call(entryPoint, input, memoryBytesMax);
+      return instance.call(runtime.entryPoint, input, memoryBytesMax);
     } catch (error) {
       const failed = instance;
       // An instance never gives memory back, and an overflow of the host's stack leaves it in the middle of a C function.

@@ -29,6 +29,7 @@
 
 mod archive;
 mod base_check;
+mod bench;
 mod browser;
 mod bundle;
 mod cache;
@@ -67,6 +68,7 @@ mod tools;
 mod unused_types;
 mod wasm_opt;
 
+use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -110,7 +112,10 @@ Installs the tools, and serves, builds, packages and tests Quorum Playground. Se
   cargo xtask publish TAG [FOLDER]
                            check the tag, and publish the archives in the folder: see docs/releasing.md
       --dry-run            only write the checksums, and print the commands
-  cargo xtask bench-page   measure the page and the simulation in headless Chromium
+  cargo xtask bench        time each feature through quorum, the npm package and the page, which it builds in target/bench
+      --against FOLDER     also time this copy of such a folder, such as that of another commit
+      --only WORD          only the rows with this word, such as a feature or a system; may be repeated
+  cargo xtask bench-page   measure the page's loading and playback, and the simulation, in headless Chromium
       --against FOLDER     also measure the loading of this built site, such as that of another commit
   cargo xtask setup        only install the tools
       --sudo               use sudo to install the browsers with apt
@@ -135,6 +140,8 @@ enum Task {
     /// Regenerates the generated files: only the named group if one is given, otherwise all of them.
     Generate(Option<String>),
     Test(checks::Options),
+    /// With the options for the benchmark.
+    Bench(Vec<OsString>),
     /// With the value of `--against`.
     BenchPage(Option<PathBuf>),
     /// Trunk's hook: see `Trunk.toml`.
@@ -182,6 +189,7 @@ fn perform(task: Task) -> Result<ExitCode> {
         Task::Size => size::print(&site::dist())?,
         Task::Generate(part) => generate::write(part.as_deref())?,
         Task::Test(options) => return Ok(exit_code(checks::run(options))),
+        Task::Bench(options) => bench::features(&options)?,
         Task::BenchPage(other_site) => site::bench_page(other_site.as_deref())?,
         Task::PostBuild => post_build::run()?,
     }
@@ -196,7 +204,7 @@ fn parse(mut arguments: lexopt::Parser) -> Result<Task, lexopt::Error> {
     let mut task = match arguments.next()? {
         None => {
             return Err(
-                "which command? serve, build, package, install, size, generate, test, release-checks, publish, bench-page or setup".into()
+                "which command? serve, build, package, install, size, generate, test, release-checks, publish, bench, bench-page or setup".into()
             );
         }
         Some(Long("help") | Short('h')) => return Ok(Task::Help),
@@ -212,6 +220,7 @@ fn parse(mut arguments: lexopt::Parser) -> Result<Task, lexopt::Error> {
             Some("size") => Task::Size,
             Some("generate") => Task::Generate(None),
             Some("test") => Task::Test(checks::Options::default()),
+            Some("bench") => Task::Bench(vec![]),
             Some("bench-page") => Task::BenchPage(None),
             Some("post-build") => Task::PostBuild,
             _ => return Err(format!("no command {name:?}").into()),
@@ -236,6 +245,10 @@ fn parse(mut arguments: lexopt::Parser) -> Result<Task, lexopt::Error> {
                 | Task::Serve(site::ServeOptions { protocols, .. }),
             ) => {
                 *protocols = arguments.value()?.string()?.parse::<site::Protocols>()?;
+            }
+            (Long(name @ ("against" | "only")), Task::Bench(options)) => {
+                options.push(format!("--{name}").into());
+                options.push(arguments.value()?);
             }
             (Long("against"), Task::BenchPage(site)) => *site = Some(arguments.value()?.into()),
             (Long("npm"), Task::Package(options)) => options.has_npm = true,

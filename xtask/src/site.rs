@@ -172,13 +172,12 @@ pub(crate) fn bench_page(other_site: Option<&Path>) -> Result<()> {
     run(harness("bench-loading").arg(&site).args(other_site))?;
     run(harness("bench-site").arg(&site))?;
     run(harness("bench-live").arg(&site))?;
-    run(harness("bench-labs").arg(&site))?;
     run(harness("bench-questions").arg(site))?;
     let steps = ["--patience", "300", "--wait-for", "#bench-results[data-done]", "--text", "#bench-results"];
     run(harness("shot").arg("--dir").arg(simulation).args(steps))
 }
 
-fn trunk(toolbox: &Toolbox, action: &str, output: &Path, protocols: &Protocols) -> Command {
+pub(crate) fn trunk(toolbox: &Toolbox, action: &str, output: &Path, protocols: &Protocols) -> Command {
     let mut command = program("trunk");
     toolbox.equip(protocols.select(command.arg(action).arg("--dist").arg(output)));
     command

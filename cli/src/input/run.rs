@@ -5,10 +5,13 @@ use super::program;
 use crate::error::{Result, error};
 use crate::output::Console;
 use crate::protocols::catalogue;
+use crate::work::with_spinner;
 use playground_core::registry::{Entry, Opened};
 use playground_core::script::{Aliases, STEPS_MAX, TEXT_BYTES_MAX};
 use playground_service::address::{Address, Target, find_protocol, link_overflow};
 use std::path::Path;
+
+const PLAYING: &str = "Playing the run";
 
 /// The help of the argument `RUN`, after its first line.
 pub(crate) const RUN_FORMS: &str = "\
@@ -99,7 +102,7 @@ impl Run {
     pub(crate) fn open(&self, console: &mut Console<'_>) -> Result<Opened> {
         match self {
             Self::Address(address) => {
-                let opened = address.open(catalogue())?;
+                let opened = with_spinner(console.environment, PLAYING, || address.open(catalogue()))?;
                 if address.step.is_some_and(|step| step > opened.opens_at) {
                     let end = opened.opens_at;
                     console.note(format!("the run ends at step {end}, before the step in its address"));
@@ -108,8 +111,9 @@ impl Run {
             }
             Self::Text { text, name } => {
                 let script = catalogue().parse_script(text).map_err(|error| error!("{name}, {error}"))?;
-                let (opened, notes, _) =
-                    script.play_with_notes(&mut |_| ()).map_err(|error| error!("{name}, {error}"))?;
+                let played =
+                    with_spinner(console.environment, PLAYING, || script.play_with_notes(&mut |_| ()));
+                let (opened, notes, _) = played.map_err(|error| error!("{name}, {error}"))?;
                 if let Some((steps, why)) = link_overflow(&opened.session.recipe()) {
                     let line = script.play_stored(steps).err().map_or(1, |error| error.line);
                     // Only `--open` needs the link. Without it, such a text has always played.

@@ -90,6 +90,15 @@ fn interrupt(line: &str, label: &str) -> Value {
 }
 
 #[test]
+fn a_terminal_shows_that_a_long_run_is_being_played() {
+    let (mut screen, terminal) = Screen::open();
+    let folder = Folder::new("spinner");
+    folder.write("long.txt", "protocol swim\nwith n 16\nrun 1000000 steps");
+    let _process = Process(quorum(["replay"]).arg(folder.path("long.txt")).stderr(terminal).spawn().unwrap());
+    screen.wait_for("Playing the run");
+}
+
+#[test]
 fn a_terminal_gets_a_summary_in_colour_and_in_its_width() {
     let coloured = on_terminal(SEARCH, &[], "");
     assert!(

@@ -3,7 +3,7 @@
 // In JSON, a set or a map is an array that begins with a tag. `src/data.rs` reads the same tags.
 
 /* exported FUNCTION_PROTOTYPE, NativeMap, NativeSet, STRICT_NODE, STRICT_RUN, STRICT_STATE, UNTIMED_CALL, fail, failAt, fromJson */
-/* exported indexOf, isRecord, keysOf, lineOfError, paramsOf, parse, slice, stateOf, stringify, tagCollection, toJson, toUntaggedJson */
+/* exported indexOf, isRecord, keysOf, lineOfError, paramsOf, parse, slice, stateOf, stringify, tagCollection, toJson, toUntaggedJson, trustData */
 
 const DEPTH_MAX = 32;
 /** `lockDown` removes the global `Function`. */
@@ -20,6 +20,8 @@ const TAG_START = "\ufdd0";
 const [SET_TAG, MAP_TAG] = [`${TAG_START}Set`, `${TAG_START}Map`];
 /** Whether the last call of `checkPlain` has met a set or a map. JSON without sets and maps is written faster. */
 let hasCollection = false;
+/** Whether {@link trustData} has been called. */
+let isTrusted = false;
 
 const STRICT_NODE = strictPrototype((key) => `a node has id, up and state, but no ${key}`);
 const STRICT_PARAMS = strictPrototype((key) => `there is no parameter “${key}” under “params”`);
@@ -145,6 +147,19 @@ function tagCollection(_, value) {
   return value instanceof NativeSet ? [SET_TAG, ...value] : value instanceof NativeMap ? [MAP_TAG, ...value] : value;
 }
 
+/** Stops checking that data is plain. No check then finds the sets and maps, so they tag themselves. */
+function trustData() {
+  isTrusted = true;
+  for (const { prototype } of [NativeSet, NativeMap]) {
+    Object.defineProperty(prototype, "toJSON", {
+      value() {
+        hasCollection = true;
+        return tagCollection("", this);
+      },
+    });
+  }
+}
+
 /**
  * Returns JSON from which {@link fromJson} makes the same value again.
  *
@@ -152,7 +167,7 @@ function tagCollection(_, value) {
  * @param {string} name What an error calls the value.
  */
 function toJson(value, name) {
-  if (typeof value === "string" || Number.isInteger(value)) return stringify(value);
+  if (isTrusted || typeof value === "string" || Number.isInteger(value)) return stringify(value);
   checkPlain(value, name);
   return stringify(value, hasCollection ? tagCollection : undefined);
 }
@@ -164,9 +179,10 @@ function toJson(value, name) {
  * @param {string} name What an error calls the value.
  */
 function toUntaggedJson(value, name) {
-  checkPlain(value, name);
-  if (!hasCollection) return stringify(value);
-  return stringify(value, (_, own) => (own instanceof NativeSet ? [...own] : own instanceof NativeMap ? Object.fromEntries(own) : own));
+  hasCollection = false;
+  const json = toJson(value, name);
+  if (!hasCollection) return json;
+  return stringify(parse(json), (_, own) => (own?.[0] === SET_TAG ? own.slice(1) : own?.[0] === MAP_TAG ? Object.fromEntries(own.slice(1)) : own));
 }
 
 /** @param {string} json */

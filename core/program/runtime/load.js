@@ -51,13 +51,16 @@ function withFunctionsAsFlags(show) {
  *
  * @param {AnyModule} program
  */
-function describe({ definition, source }) {
+function describe(program) {
+  const { definition } = program;
+  /** @type {(path: string[], message: string) => never} */
+  const failAtKey = (path, message) => failAt(program.source.lineOfKey(path), message);
   /** @type {(path: string[], value: unknown, convert: (value: unknown, name: string) => unknown) => unknown} */
   const convertAt = (path, value, convert) => {
     try {
       return convert(value, path.join("."));
     } catch (error) {
-      return failAt(source.lineOfKey(path), Object(error).message);
+      return failAtKey(path, Object(error).message);
     }
   };
   /** @type {(value: unknown, name: string) => unknown} */
@@ -72,7 +75,7 @@ function describe({ definition, source }) {
   };
   /** @type {Record<string, typeof plain>} */
   const converters = { state: toJson, optionalState: toJson, requests: plainEntries, operations: withLines, assumes: withLines, measures: withLines, anomalies: withLines };
-  if (!isRecord(definition)) failAt(source.lineOfKey([]), "the default export must be an object");
+  if (!isRecord(definition)) failAtKey([], "the default export must be an object");
   const entries = Object.entries(definition).map(([key, given]) => {
     const value = key === "show" && isRecord(given) ? withFunctionsAsFlags(given) : given;
     if (key === "settleMs" && typeof value === "function") return [key, "function"];
@@ -81,14 +84,14 @@ function describe({ definition, source }) {
     const isGroup = FUNCTION_GROUPS.includes(key);
     if (typeof value === "function" && !isGroup && !OTHER_GROUPS.includes(key)) {
       const advice = "put a handler of messages inside “on”, and declare any other function outside “export default”";
-      failAt(source.lineOfKey([key]), `“${key}” is a function beside “on”: ${advice}`);
+      failAtKey([key], `“${key}” is a function beside “on”: ${advice}`);
     }
     // A misspelt group gets a suggestion from `src/definition.rs`.
     const isUnknownGroup = !isGroup && !OTHER_GROUPS.includes(key) && isRecord(value) && typeof Object.values(value)[0] === "function";
     if (isUnknownGroup) return [key, true];
     if (!isGroup && !OTHER_GROUPS.includes(key)) return [key, value && convertAt([key], value, plain)];
     const object = key === "nodes" && typeof value === "number" ? { n: value } : value;
-    if (!isRecord(object)) failAt(source.lineOfKey([key]), `“${key}” must be an object`);
+    if (!isRecord(object)) failAtKey([key], `“${key}” must be an object`);
     const convert = isGroup ? lineOf : (converters[key] ?? plain);
     return [key, Object.entries(object).map(([name, own]) => [name, convertAt([key, name], own, convert)])];
   });

@@ -2,7 +2,7 @@
 // `src/interpreter.rs` for the native interpreter, and by `xtask/src/bundle.rs` for the others.
 
 /* exported start */
-/* global NODE, checkAssumption, checkProperties, endHandler, fail, isFifo, hooks, labelOf, limitWork, loadProgram, lockDown, phasesOf, query, runHandler, withLimits */
+/* global NODE, checkAssumption, checkProperties, endHandler, fail, isFifo, hooks, labelOf, limitWork, loadProgram, lockDown, phasesOf, query, runHandler, trustData, withLimits */
 /* global detectAnomalies, fieldsOfMessage, indexOf, inspectNode, linesOfHandler, refusalOfParams, settleMsOf, slice, traceHandler, traceProperty, withHiddenIds, wordAnswer */
 
 const OUTPUT_CHARS_MAX = 1 << 20;
@@ -31,10 +31,13 @@ const ANSWERS = {
  * Returns the function that answers each call. An input is the name of a request, a space, and its content. Its method
  * `lastWork` returns the work of built-in functions in the last call.
  *
+ * @param {boolean} isChecked Whether to count the work of built-in functions, and to check that data is plain. Only a built-in program
+ *   may run unchecked, since the tests run it checked.
  * @param {(name: string, x: number, y: number) => number} math
  */
-function start(math) {
-  limitWork();
+function start(isChecked, math) {
+  if (isChecked) limitWork();
+  else trustData();
   lockDown(math, NODE);
   /** @type {LoadedProgram | undefined} */
   let program;

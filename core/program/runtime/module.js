@@ -181,10 +181,19 @@ class BuiltInModule {
   /** @type {Module["traced"]} */
   traced;
 
+  /** @type {Source | undefined} */
+  scanned;
+
   /** @param {string} text */
   constructor(text) {
-    this.source = new Source(text);
-    this.definition = this.source.compile([])(hooks);
+    this.text = text;
+    const body = text.replace("\nexport default {", "\nconst $default = {");
+    this.definition = evaluateScript(`"use strict";(function () {${body}\n;return $default})`)();
+  }
+
+  /** Scanning the text takes much longer than evaluating it, and only tracing and errors need the tokens. */
+  get source() {
+    return (this.scanned ??= new Source(this.text));
   }
 
   /** @type {Module["run"]} */

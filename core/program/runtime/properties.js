@@ -11,10 +11,13 @@
  * @param {object} more Further members of the run.
  */
 function argumentsOf([{ nodes, params }, fields, states, calls, times, spans], more) {
-  const snapshots = states.map(([up, values], position) => {
-    const state = Object.setPrototypeOf(stateOf(fields, values), STRICT_STATE);
-    return { __proto__: STRICT_NODE, id: nodes[position], up, state: watchReads(state, `${position} `) };
-  });
+  // A built-in program's nodes last from call to call, and keep their snapshots.
+  const snapshots = states.map((node, position) => (node[2] ??= {
+    __proto__: STRICT_NODE,
+    id: nodes[position],
+    up: node[0],
+    state: watchReads(Object.setPrototypeOf(stateOf(fields, node[1]), STRICT_STATE), `${position} `),
+  }));
   const run = Object.freeze({ __proto__: STRICT_RUN, params: paramsOf(params), ...(calls && { calls, spans }), ...times, ...more });
   return [snapshots, watchReads(run, "run ")];
 }

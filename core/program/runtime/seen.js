@@ -6,7 +6,7 @@
 /* exported guardTimes, readerOfSeen */
 /* global UNTIMED_CALL, fromJson */
 
-/** @typedef {[Setup, string[], [boolean, unknown[]][], object[] | null, (object | null)?, object[]?]} Seen */
+/** @typedef {[Setup, string[], [up: boolean, values: unknown[], snapshot?: object][], object[] | null, (object | null)?, object[]?]} Seen */
 
 /** The positions of the nodes, the calls and the spans in {@link Seen}. */
 const LIST_POSITIONS = [2, 3, 5];

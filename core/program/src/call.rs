@@ -105,7 +105,7 @@ pub(crate) fn call_with_seen<T: Any + Send + Sync>(
     seen: &Seen,
     read: impl FnOnce(&str) -> Result<T, String>,
 ) -> Result<Arc<T>, ProgramError> {
-    let input = format!("{request}\n{}", seen.to_json());
+    let input = [request, "\n", &seen.to_json()].concat();
     if !is_built_in_program(program.entry.meta.slug) {
         return call(program, input, read);
     }

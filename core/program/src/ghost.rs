@@ -2,7 +2,7 @@
 
 use crate::anomalies::Detections;
 use crate::call::{DATA_BYTES_MAX, call_with_seen};
-use crate::definition::{Definition, names};
+use crate::definition::Definition;
 use crate::error::{ProgramError, one_line};
 use crate::example::Witness;
 use crate::protocol::Interpreted;
@@ -201,31 +201,34 @@ impl Ghost {
         nodes: &Nodes<Interpreted>,
         spec_state: Option<&[(String, String)]>,
     ) -> Seen {
-        let Definition { state, .. } = protocol.program.definition;
-        let is_seen = |name: &str| spec_state.iter().all(|own| own.iter().any(|(own, _)| own == name));
-        // Where a spec declares an array or an object, the program may have a set or a map.
-        let in_specs_form = |name: &str, json: &'_ str| -> Option<String> {
-            let (_, initial) = spec_state?.iter().find(|(own, _)| own == name)?;
-            (data::has_tags(json) && !data::has_tags(initial))
-                .then(|| Some(data::parse(json)?.to_string()))?
-        };
-        let values = |fields: &str| {
-            let seen = state.iter().zip(fields.lines()).filter(|((name, _), _)| is_seen(name));
-            let value = |name, json| in_specs_form(name, json).map_or(Cow::Borrowed(json), Cow::Owned);
-            Vec::from_iter(seen.map(|((name, _), json)| value(name, json))).join(",")
+        let program = protocol.program;
+        let seen_part = |fields: &Arc<str>| match spec_state {
+            Some(spec_state) => in_specs_form(program.definition, spec_state, fields),
+            None => fields.clone(),
         };
         let states =
             nodes.iter().filter(|(id, _)| protocol.service(*id).is_none()).map(|(_, cell)| match cell {
-                Cell::Up(state) => format!("[true,[{}]]", values(&state.fields)),
-                Cell::Down(disk) => format!("[false,[{}]]", values(&protocol.restored(disk.clone()).fields)),
+                Cell::Up(state) => (true, seen_part(&state.fields)),
+                Cell::Down(Some(disk)) => (false, seen_part(&disk.fields)),
+                Cell::Down(None) => (false, seen_part(&protocol.restored(None).fields)),
             });
-        let fields = Json::from_iter(names(state).into_iter().filter(|name| is_seen(name)));
         Seen {
-            setup_and_fields: format!("{},{fields}", protocol.setup),
+            setup: protocol.setup.clone(),
+            fields: if spec_state.is_some() { &program.spec_field_names } else { &program.field_names },
             nodes: states.collect(),
             ..Seen::default()
         }
     }
+}
+
+/// Returns the lines of a state's `fields` that a spec declares. Where it declares an array or an object, a set or a map becomes one.
+fn in_specs_form(definition: &Definition, spec_state: &[(String, String)], fields: &str) -> Arc<str> {
+    let declared = definition.state.iter().zip(fields.lines()).filter_map(|((name, _), json)| {
+        let (_, initial) = spec_state.iter().find(|(own, _)| own == name)?;
+        let converted = (data::has_tags(json) && !data::has_tags(initial)).then(|| data::parse(json));
+        Some(converted.flatten().map_or(Cow::Borrowed(json), |value| value.to_string().into()))
+    });
+    Vec::from_iter(declared).join("\n").into()
 }
 
 /// Returns whether the program's properties have access to the history of client requests and replies.

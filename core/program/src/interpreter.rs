@@ -9,7 +9,8 @@ pub const POLLS_MAX: u32 = 100;
 
 /// The source of the JavaScript runtime that loads and runs programs.
 ///
-/// It evaluates to a function that takes [`math`], and returns the entry point that an [`Interpreter`] calls.
+/// It evaluates to a function that takes a flag and [`math`], and returns the entry point that an [`Interpreter`] calls. The flag says
+/// whether the runtime checks the program's data and work. It may be false only if the first request is `load-built-in`.
 /// `xtask/src/bundle.rs` bundles the same source with the interpreter of the page and the npm package.
 pub const RUNTIME: &str = concat!(
     "(() => { 'use strict';",

@@ -16,6 +16,7 @@ use playground_engine::kernel::KINDS_MAX;
 use playground_engine::recipe::Recipe;
 use playground_engine::session::{Session, params_of};
 use playground_engine::time::MS;
+use serde_json::Value as Json;
 use std::any::Any;
 use std::sync::{Mutex, OnceLock, PoisonError};
 
@@ -31,6 +32,9 @@ pub struct Program {
     /// The handlers that the program declares under `timers`, followed by those under `timeouts`.
     pub(crate) timers: &'static [Handler],
     pub(crate) words: ProgramWords,
+    /// The JSON of the names of all state fields, and of those that a spec declares.
+    pub(crate) field_names: String,
+    pub(crate) spec_field_names: String,
     /// Cache of `Tables`, keyed by the names of the skipped properties.
     tables: Mutex<Vec<(Vec<&'static str>, &'static Tables)>>,
 }
@@ -61,6 +65,8 @@ impl Program {
         let handlers = |group, all: &'static [(String, u32)]| {
             all.iter().map(move |(name, line)| Handler::new(group, name, *line))
         };
+        let fields = || names(&definition.state).into_iter();
+        let is_in_spec = |name: &&str| definition.spec_state.iter().flatten().any(|(own, _)| own == name);
         // The entry leads back to its program, so that it can open runs without a lookup.
         let cell: &OnceLock<Self> = Box::leak(Box::default());
         entry.definition = cell;
@@ -75,6 +81,8 @@ impl Program {
                 handlers("timers", &definition.timers).chain(handlers("timeouts", &definition.timeouts)),
             ),
             words: crate::sentences::words_of(source.text()),
+            field_names: Json::from_iter(fields()).to_string(),
+            spec_field_names: Json::from_iter(fields().filter(is_in_spec)).to_string(),
             tables: Mutex::new(vec![(vec![], tables)]),
         })
         .with_valid_defaults()

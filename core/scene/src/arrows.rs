@@ -6,8 +6,6 @@ use std::f64::consts::FRAC_PI_2;
 
 /// Where along an arrow its label is tried, in order of preference.
 const LABEL_FRACTIONS: [f64; 9] = [0.5, 0.38, 0.62, 0.27, 0.73, 0.18, 0.82, 0.1, 0.9];
-/// The cost of a label that covers another label or leaves the drawing. Crossing a line costs 1.
-const COVER_COST: usize = 1_000;
 /// An arrow within this multiple of an event's clearance almost touches the event.
 const NEAR_MISS: f64 = 1.35;
 /// The costs of an arrow's shape. A wide bend can cross another lane, so it is worth avoiding a hit, but not one near miss.
@@ -190,33 +188,33 @@ impl Labels {
 
     /// Takes the first place that touches nothing.
     pub fn place_clear(&mut self, places: &[Rect]) -> Option<Rect> {
-        let is_clear =
-            |place: &&Rect| self.is_vacant(place) && !self.lines.iter().any(|line| crosses(*line, place));
-        let place = *places.iter().find(is_clear)?;
+        let (_, place) = self.vacant(places).find(|(crossings, _)| *crossings == 0)?;
         self.taken.push(place);
         Some(place)
     }
 
     /// Takes the place that the fewest lines cross, of those that cover no label. Such a label needs a background.
     pub fn place_best(&mut self, places: &[Rect]) -> Option<Rect> {
-        let cost = |place: &Rect| {
-            if self.is_vacant(place) {
-                self.lines.iter().filter(|line| crosses(**line, place)).count()
-            } else {
-                COVER_COST
-            }
-        };
-        let (cost, place) = places.iter().map(|place| (cost(place), *place)).min_by_key(|(cost, _)| *cost)?;
-        (cost < COVER_COST).then(|| {
-            self.taken.push(place);
-            self.crossings += cost;
-            place
-        })
+        let (crossings, place) = self.vacant(places).min_by_key(|(crossings, _)| *crossings)?;
+        self.taken.push(place);
+        self.crossings += crossings;
+        Some(place)
     }
 
-    fn is_vacant(&self, place: &Rect) -> bool {
-        let moved = Rect { x: place.x - self.bounds.x, y: place.y - self.bounds.y, ..*place };
-        moved.is_inside(self.bounds.w, self.bounds.h) && !self.taken.iter().any(|taken| taken.overlaps(place))
+    /// Returns the places within the bounds that cover no label, each with the number of lines that cross it.
+    fn vacant(&self, places: &[Rect]) -> impl Iterator<Item = (usize, Rect)> {
+        // A large drawing has thousands of lines and labels, and only a few are near these places.
+        let near =
+            places.iter().copied().reduce(|all, place| all.union(&place)).unwrap_or(self.bounds).grown(1.0);
+        let is_near = |[a, b]: &&[Point; 2]| a.x.max(b.x) >= near.x && a.x.min(b.x) <= near.right();
+        let lines = Vec::from_iter(self.lines.iter().filter(is_near));
+        let taken = Vec::from_iter(self.taken.iter().filter(|taken| taken.overlaps(&near)));
+        let is_vacant = move |place: &&Rect| {
+            let moved = Rect { x: place.x - self.bounds.x, y: place.y - self.bounds.y, ..**place };
+            moved.is_inside(self.bounds.w, self.bounds.h) && !taken.iter().any(|taken| taken.overlaps(place))
+        };
+        let crossings = move |place: &Rect| lines.iter().filter(|line| crosses(***line, place)).count();
+        places.iter().filter(is_vacant).map(move |place| (crossings(place), *place))
     }
 }
 

@@ -57,11 +57,6 @@ const TIME_OF_EDIT: &str = "const data = new DataTransfer(); data.items.add(new 
     return Math.round(performance.now() - start);
 })()";
 
-/// Gives the field `arguments[0]` the value `arguments[1]`.
-const SET_FIELD: &str = "const field = document.querySelector(arguments[0]);
-    field.value = arguments[1];
-    field.dispatchEvent(new Event('change', { bubbles: true }))";
-
 /// The button that plays and pauses.
 const PLAY_BUTTON: &str = ".playback-buttons .primary";
 
@@ -87,7 +82,6 @@ fn main() -> Result<()> {
     }
     println!("{}", likelihood(&server)?);
     println!("{}", shortening(&server)?);
-    println!("{}", model_checking(&server)?);
     println!("{}", editing(&server)?);
     Ok(())
 }
@@ -181,20 +175,6 @@ fn shortening(server: &Server) -> Result<Value> {
         page.eval_with(TIMES_AFTER_CLICK, &[json!(".condition-line .button"), json!([".is-found"])])?;
     page.close();
     Ok(json!({ "bench": "shortening 100 actions", "done_ms": times_ms[0] }))
-}
-
-/// Measures a search of Raft that stops at a million states, including the start of the worker that is left.
-fn model_checking(server: &Server) -> Result<Value> {
-    let page = open_search(server, "#raft@0", "ask-properties")?;
-    page.wait_for(".explore .start")?;
-    for (field, value) in [("#bound-states", 1_000_000), ("#bound-random-runs", 0)] {
-        page.eval_with(SET_FIELD, &[json!(field), json!(value)])?;
-    }
-    let times_ms = page.eval_with(TIMES_AFTER_CLICK, &[json!(".explore .start"), json!([".cut-short"])])?;
-    let verdict = page.text(".cut-short")?;
-    ensure!(verdict.contains("its limit of states"), "the search did not stop at its limit: {verdict}");
-    page.close();
-    Ok(json!({ "bench": "a million states of Raft", "done_ms": times_ms[0] }))
 }
 
 /// Returns a percentile of a list that is not empty.

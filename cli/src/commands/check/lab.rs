@@ -1,14 +1,14 @@
 //! `quorum check --lab`.
 
 use super::{Check, evidence, style_of};
+use crate::commands::lesson;
 use crate::error::{Result, Status, error};
 use crate::input::file::read_program;
 use crate::output::report::{LITERAL, PLAIN, Report, STRONG, WARNING};
 use crate::output::{Console, Page};
-use crate::protocols::catalogue;
 use crate::work::{self, Monitor, Partial};
 use playground_core::recipe::Recipe;
-use playground_course::lesson::{self, Stage};
+use playground_course::lesson::Stage;
 use playground_service::check::Verdict;
 use playground_service::lab;
 use serde_json::json;
@@ -59,7 +59,7 @@ impl Check {
     }
 
     fn stages(&self, file: &Path, console: &mut Console<'_>) -> Result<Vec<Stage>> {
-        let checked = lesson::check(catalogue(), &crate::commands::lesson::read(file, console)?, &mut |_| ());
+        let checked = lesson::play(&lesson::read(file, console)?, console);
         if let Some(error) = checked.first_error() {
             return Err(error!("{}, {error}", file.display()));
         }

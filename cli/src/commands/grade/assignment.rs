@@ -1,12 +1,11 @@
 //! Reads what the answers are graded against: a lesson's file, or a homework link.
 
-use crate::commands::lesson::read as read_text;
+use crate::commands::lesson::{play, read as read_text};
 use crate::error::{Result, error};
 use crate::output::Console;
-use crate::protocols::catalogue;
 use playground_course::assignment::{self, Link};
 use playground_course::homework::Assignment;
-use playground_course::lesson::{self, Lab};
+use playground_course::lesson::Lab;
 use std::path::Path;
 
 /// The file name and the Markdown of each built-in lesson, from `build.rs`.
@@ -41,7 +40,7 @@ pub(super) fn read(argument: &Path, console: &mut Console<'_>) -> Result<(Assign
                 .map_err(|why| error!("{why}"))?
         }
     };
-    let checked = lesson::check(catalogue(), &markdown, &mut |_| ());
+    let checked = play(&markdown, console);
     let Some(lesson) = &checked.lesson else {
         let mistake = checked.first_error().map(|own| format!(":{}:{}: {}", own.line, own.column, own.text));
         return Err(error!("the lesson has a mistake: {name}{}", mistake.unwrap_or_default()));

@@ -11,6 +11,7 @@ use crate::error::{Result, Status, error};
 use crate::input::file::read_text;
 use crate::output::{Console, FormatOptions, Page};
 use crate::protocols::catalogue;
+use crate::work::with_spinner;
 use playground_course::assignment::with_homework_variants;
 use playground_course::lesson::{
     self, Help, LESSON_BYTES_MAX, ProtectionVerdict, Severity, StudentId, Task, VariantCheck,
@@ -92,7 +93,7 @@ impl Lesson {
             LessonCommand::Sheets(sheets) => sheets.run(console),
             LessonCommand::Handout { file, hints } => {
                 let markdown = read(file, console)?;
-                let checked = lesson::check(catalogue(), &markdown, &mut |_| ());
+                let checked = play(&markdown, console);
                 let handout = checked.handout(&markdown, if *hints { Help::Kept } else { Help::Dropped });
                 let copy = handout.map_err(|error| error!("{}, {error}", file.display()))?;
                 console.print_user_text(&copy)?;
@@ -139,7 +140,7 @@ impl Check {
         students: &[StudentId],
         console: &mut Console<'_>,
     ) -> Result<FileResult> {
-        let mut checked = lesson::check(catalogue(), text, &mut |_| ());
+        let mut checked = play(text, console);
         let mut variants = vec![];
         if checked.lesson.as_ref().is_some_and(|lesson| lesson.is_varied() && !lesson.is_sheet()) {
             let check = variants::check(text, students, console);
@@ -150,7 +151,10 @@ impl Check {
             self.lab.prepare(file, lesson.lab.as_mut(), console)?;
         }
         let lab = checked.lesson.as_ref().and_then(|lesson| lesson.lab.as_ref());
-        checked.diagnostics.extend(lab.iter().flat_map(|lab| validate(lab, &Tester::new(catalogue()))));
+        let test = |lab| {
+            with_spinner(console.environment, "Testing the lab", || validate(lab, &Tester::new(catalogue())))
+        };
+        checked.diagnostics.extend(lab.into_iter().flat_map(test));
         let mutants = lab
             .filter(|_| checked.first_error().is_none())
             .map_or(Ok(None), |lab| self.lab.measure(lab, console))?;
@@ -179,6 +183,13 @@ fn check_protection(file: &Path, task: &Task) -> Result<(String, protection::Rep
         .map_err(|why| error!("{}, line {}: {why}", file.display(), task.line))?;
     check.advance_until(|_| false);
     Ok((task.id.clone(), check.report().expect("the search is finished")))
+}
+
+/// Plays and checks a lesson.
+pub(super) fn play(markdown: &str, console: &Console<'_>) -> lesson::Checked {
+    with_spinner(console.environment, "Playing the lesson", || {
+        lesson::check(catalogue(), markdown, &mut |_| ())
+    })
 }
 
 /// Returns the Markdown of a lesson's file.

@@ -2,8 +2,7 @@
 
 use crate::error::{Result, error};
 use crate::output::{Console, OutputFile};
-use crate::protocols::catalogue;
-use playground_course::lesson::{self, Lesson};
+use playground_course::lesson::Lesson;
 use playground_export::Exported;
 use std::path::{Path, PathBuf};
 
@@ -17,7 +16,7 @@ pub(super) fn check_paths(paths: &[PathBuf], inputs: &[PathBuf]) -> Result<()> {
 
 /// Reads and checks a lesson. Its first mistake is the error.
 pub(super) fn read_lesson(file: &Path, console: &mut Console<'_>) -> Result<Lesson> {
-    let checked = lesson::check(catalogue(), &super::read(file, console)?, &mut |_| ());
+    let checked = super::play(&super::read(file, console)?, console);
     match checked.first_error() {
         Some(mistake) => Err(error!("{}, {mistake}", file.display())),
         None => Ok(checked.lesson.expect("a lesson without errors opens")),

@@ -7,6 +7,7 @@ use crate::error::{Result, Status, error, ignore_closed_pipe};
 use crate::input::program;
 use crate::output::Console;
 use crate::output::report::{BAD, FAINT, GOOD, PLAIN, Report, WARNING};
+use crate::work::with_spinner;
 use recording::Recording;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -54,7 +55,7 @@ impl Test {
         let (recordings, skipped) = self.read(console)?;
         let (mut passed, mut updated, mut failed) = (0, 0, 0);
         for recording in &recordings {
-            let outcome = self.check(recording)?;
+            let outcome = with_spinner(console.environment, "Playing the runs", || self.check(recording))?;
             match outcome {
                 Outcome::Passed | Outcome::Unanswered(_) => passed += 1,
                 Outcome::Updated => updated += 1,

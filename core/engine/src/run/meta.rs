@@ -196,8 +196,8 @@ impl Meta {
     /// Looks up `name` among the roles that a JavaScript program declares, ignoring case.
     /// The default role `running`, shown by a program that declares none, is a status and does not count.
     pub(crate) fn own_role(&self, name: &str) -> Option<&'static str> {
-        let role = self.roles.iter().copied().find(|own| own.eq_ignore_ascii_case(name));
-        role.filter(|_| self.is_program() && !self.lacks_roles())
+        let roles = if self.is_program() && !self.lacks_roles() { self.roles } else { &[] };
+        roles.iter().copied().find(|own| own.eq_ignore_ascii_case(name))
     }
 
     /// Returns this protocol's names for a kind of mark.

@@ -1,6 +1,7 @@
 //! The native interpreter. It is a crate of its own because it compiles C, which the page's build must not need.
 
 use playground_engine::entry::Entry;
+use playground_engine::internal::HAS_SELF_CHECKS;
 use playground_program::interpreter::{
     CallError, Exception, HostFault, Interpreter, MEMORY_BYTES_MAX, POLLS_MAX, RUNTIME, math,
 };
@@ -60,7 +61,7 @@ pub fn programs(interpreter: Interpreter) -> Programs {
 pub fn call(input: &str) -> Result<String, CallError> {
     thread_local!(static INSTANCE: Cell<Option<QuickJs>> = const { Cell::new(None) });
     // An error drops the instance, and so does a load. `Interpreter` explains why, and why later calls get lower limits.
-    let mut instance = INSTANCE.take().filter(|_| !input.starts_with("load")).unwrap_or_else(start);
+    let mut instance = INSTANCE.take().filter(|_| !input.starts_with("load")).unwrap_or_else(|| start(input));
     if instance.calls == FULL_CALLS {
         instance.context.runtime().set_memory_limit(MEMORY_BYTES_MAX / 2);
     }
@@ -86,11 +87,14 @@ fn built_in_units(entry_point: &Function<'_>) -> u64 {
     units.map_or(0, |units| BUILT_IN_UNITS_MAX.min(units as u64))
 }
 
-fn start() -> QuickJs {
+/// Starts an instance, whose first call has this `input`.
+fn start(input: &str) -> QuickJs {
+    let is_checked = HAS_SELF_CHECKS || !input.starts_with("load-built-in ");
     meter::add(START_WORK);
     let runtime = Runtime::new().expect("there is memory for an interpreter");
     let context = Context::full(&runtime).expect("there is memory for an interpreter");
-    let entry_point = context.with(|ctx| evaluate_runtime(&ctx).map_err(|error| exception(&ctx, error)));
+    let entry_point =
+        context.with(|ctx| evaluate_runtime(&ctx, is_checked).map_err(|error| exception(&ctx, error)));
     let polls = Rc::new(Cell::new(0));
     let counted = polls.clone();
     runtime.set_interrupt_handler(Some(Box::new(move || counted.replace(counted.get() + 1) >= POLLS_MAX)));
@@ -99,9 +103,9 @@ fn start() -> QuickJs {
     QuickJs { entry_point: entry_point.expect("the runtime has no mistake"), context, polls, calls: 0 }
 }
 
-fn evaluate_runtime(ctx: &Ctx<'_>) -> rquickjs::Result<Persistent<Function<'static>>> {
+fn evaluate_runtime(ctx: &Ctx<'_>, is_checked: bool) -> rquickjs::Result<Persistent<Function<'static>>> {
     let math = Function::new(ctx.clone(), |name: String, x: f64, y: f64| math(&name, x, y))?;
-    let entry_point: Function<'_> = ctx.eval::<Function<'_>, _>(RUNTIME)?.call((math,))?;
+    let entry_point: Function<'_> = ctx.eval::<Function<'_>, _>(RUNTIME)?.call((is_checked, math))?;
     Ok(Persistent::save(ctx, entry_point))
 }
 
