@@ -84,3 +84,14 @@ fn a_cluster_in_regions_is_measured_under_a_steady_load_and_its_chart_is_saved()
         Ok(())
     });
 }
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_sweep_says_that_it_had_nothing_to_measure() {
+    Visit::wide().still().run("empty-sweep", "#leader-election", |page| {
+        ready(page)?;
+        page.key("m")?;
+        click_text(page, ".sweep .button", "Run with many seeds")?;
+        says(page, ".swept", "No run had anything to measure")
+    });
+}

@@ -71,7 +71,7 @@ pub(crate) fn all(product: &Path) -> Result<Vec<Case>> {
         STEPS.iter().map(|steps| quorum::play(product, &format!("{header}\nrun {steps} steps"))).collect()
     };
     let opening = |runs: &[Run]| Vec::from_iter(runs.iter().map(|run| (run.steps, Work::Open(run.clone()))));
-    for (slug, scenario) in quorum::first_scenarios(product)? {
+    for (slug, scenario, has_measures) in quorum::first_scenarios(product)? {
         add("open", &slug, "run", vec![(1, Work::Open(scenario.clone()))]);
         // Most systems fall silent without clients, and so have no long run.
         let runs = long_runs(&format!("protocol {slug}")).unwrap_or_default();
@@ -82,7 +82,9 @@ pub(crate) fn all(product: &Path) -> Result<Vec<Case>> {
         let search = |limit| Ok((quorum::states(product, &slug, limit)?, Work::Search(slug.clone(), limit)));
         add("search", &slug, "state", [200, 2_000].map(search).into_iter().collect::<Result<_>>()?);
         let sweep = |seeds| (seeds * scenario.steps, Work::Sweep(scenario.clone(), seeds));
-        add("sweep", &slug, "step", [10, 100].map(sweep).into());
+        if has_measures {
+            add("sweep", &slug, "step", [10, 100].map(sweep).into());
+        }
     }
     add("long run", "regions", "step", opening(&long_runs(REGIONS)?));
     add("long run", "pair", "step", opening(&long_runs(&format!("{REGIONS}\ncompare with quorum"))?));

@@ -49,15 +49,16 @@ pub(crate) fn play(product: &Path, text: &str) -> Result<Run> {
     Ok(Run { link: link.into(), steps })
 }
 
-/// Returns each system's slug and first scenario.
-pub(crate) fn first_scenarios(product: &Path) -> Result<Vec<(String, Run)>> {
+/// Returns each system's slug, its first scenario, and whether it has measures.
+pub(crate) fn first_scenarios(product: &Path) -> Result<Vec<(String, Run, bool)>> {
     let catalogue = last_value(&run(product, "catalogue --json", &[])?.0)?;
     let first = |system: &Value| {
         let (slug, link) = (system["slug"].as_str(), system["scenarios"][0]["link"].as_str());
         let (slug, link) = slug.zip(link).context("a system has no scenario")?;
         let link = link.split('@').next().unwrap_or(link);
         let steps = last_value(&run(product, &format!("replay {link} --json"), &[])?.0)?["steps"].as_u64();
-        Ok((slug.into(), Run { link: link.into(), steps: steps.context("a run has no steps")? }))
+        let scenario = Run { link: link.into(), steps: steps.context("a run has no steps")? };
+        Ok((slug.into(), scenario, !system["measures"][0].is_null()))
     };
     catalogue.as_array().context("the catalogue is no list")?.iter().map(first).collect()
 }

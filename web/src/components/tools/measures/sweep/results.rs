@@ -5,7 +5,7 @@ use super::histogram::{Distribution, histograms};
 use super::{export, means};
 use crate::components::tools::measures::tables::table_head;
 use crate::components::tools::share::copy_with_notice;
-use crate::state::{TaskHandle, use_dispatcher, use_run};
+use crate::state::{Phase, TaskHandle, use_dispatcher, use_run};
 use crate::ui::{Select, SelectOption, focus};
 use crate::worker::jobs::SweepVariants;
 use playground_scene::words::grouped;
@@ -30,7 +30,7 @@ pub(super) struct SweepResultsProps {
     pub(super) select: UseStateSetter<Option<usize>>,
 }
 
-/// The table of means and the selected measure of a sweep; nothing while no measure has a value or a theory.
+/// The table of means and the selected measure of a sweep, or a sentence if no measure has a value or a theory.
 #[component]
 pub(super) fn SweepResults(SweepResultsProps { task, form, selected, select }: &SweepResultsProps) -> Html {
     let (dispatcher, select) = (use_dispatcher(), select.clone());
@@ -50,7 +50,10 @@ pub(super) fn SweepResults(SweepResultsProps { task, form, selected, select }: &
     });
     let entry = use_run().entry;
     let tables = use_memo(task.clone(), |task| means::tables(entry, task));
-    let Some((index, measure)) = shown else { return Html::default() };
+    let Some((index, measure)) = shown else {
+        let has_run = task.phase() == Phase::Finished && reports.iter().all(|own| own.failure().is_none());
+        return html! { if has_run { <p class="swept" role="status">{ "No run had anything to measure." }</p> } };
+    };
     let options: Vec<_> = available
         .iter()
         .map(|(index, measure)| SelectOption::new(index.to_string(), measure.title.clone()))
