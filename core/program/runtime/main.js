@@ -22,6 +22,7 @@ const ANSWERS = {
   fifo: isFifo,
   settle: settleMsOf,
   params: refusalOfParams,
+  scan: ({ module }) => `${module.source.tokens.length}`,
   trace: traceHandler,
   lines: linesOfHandler,
   reads: traceProperty,

@@ -37,6 +37,8 @@ pub(crate) const CLOCK: u32 = 0;
 pub(crate) const CALL_IDS: u32 = u32::MAX;
 /// Longer new values are left out of a step's sentence.
 const SUMMARY_BYTES_MAX: usize = 80;
+/// How the inputs begin for which the runtime needs the tokens of the source.
+const TRACING_REQUESTS: [&str; 2] = ["trace ", "lines "];
 /// The sender of requests.
 pub(crate) const CLIENT: &str = "client";
 
@@ -140,6 +142,10 @@ fn call_cached<T: Any + Send + Sync>(
             Some(Ok(output)) => Ok(output),
             _ => {
                 load(*interpreter, source)?;
+                // A built-in program is loaded without scanning its source. Scanning and tracing together may exceed one call's limits.
+                if is_built_in_program(slug) && TRACING_REQUESTS.iter().any(|own| input.starts_with(own)) {
+                    send(*interpreter, source, "scan ")?;
+                }
                 send_input(input)
             }
         };
