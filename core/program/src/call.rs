@@ -37,7 +37,7 @@ pub(crate) const CLOCK: u32 = 0;
 pub(crate) const CALL_IDS: u32 = u32::MAX;
 /// Longer new values are left out of a step's sentence.
 const SUMMARY_BYTES_MAX: usize = 80;
-/// How the inputs begin for which the runtime needs the tokens of the source.
+/// The requests that trace a handler. For them, the runtime needs the tokens of the program's source.
 const TRACING_REQUESTS: [&str; 2] = ["trace ", "lines "];
 /// The sender of requests.
 pub(crate) const CLIENT: &str = "client";

@@ -5,7 +5,7 @@ use anyhow::{Context, Result};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The numbers of steps of a long run.
+/// The steps of the small and of the large long run.
 const STEPS: [u64; 2] = [500, 5_000];
 /// The number of times that a step or a seek is repeated.
 pub(crate) const REPEATS: u64 = 10;
@@ -41,7 +41,7 @@ pub(crate) enum Work {
     Lab(String),
     /// Marks a class.
     Grade { lesson: String, answers: String },
-    /// Answers a typed diagram. On the page, the work is one more key.
+    /// Answers a typed diagram. The page has the diagram already, and redraws it after one more character.
     Exercise(String),
     /// Prints this many problem sheets with their keys.
     Sheets(u64),

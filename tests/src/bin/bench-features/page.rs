@@ -9,7 +9,7 @@ use std::fs;
 use std::path::Path;
 use std::time::Duration;
 
-/// The only number of seeds that both the page and the cases have.
+/// The page offers no sweep with fewer seeds, so only the large sweep is timed there.
 const SEEDS: u64 = 100;
 
 /// The functions that the scripts of this file use.
@@ -38,7 +38,7 @@ const HELPERS: &str = "
 /// What a visitor does. The scripts may await, and get some texts in `texts`.
 struct Plan {
     address: String,
-    /// A script that prepares the work. Without one, the time counts from the request for the page.
+    /// A script that prepares the work. Without such a script, the time includes loading the page.
     before: Option<String>,
     timed: String,
     texts: Vec<String>,
