@@ -6,7 +6,7 @@ use crate::id::NodeId;
 use crate::param::{ParamGroup, ParamKind, ParamSpec, Params};
 use crate::protocol::Meta;
 use crate::protocol::Operation;
-use crate::protocol::{Cast, Role};
+use crate::protocol::{Cast, Checks, Role};
 use crate::protocol::{Ctx, Nodes, Protocol};
 use crate::protocol::{Message, MessageKind};
 use crate::view::Tone;
@@ -183,6 +183,7 @@ impl Protocol for PaxosRegister {
         messages: &[MessageKind { name: "Message", code: "M", tone: Tone::A, reply: false }],
         ..Meta::new("paxos-register", "A register on Paxos, as published")
     };
+    const CHECKS: Checks<Self> = Checks { observes_actor_only: true, ..Checks::DEFAULT };
 
     type State = State;
     type Msg = Msg;

@@ -4,7 +4,7 @@ use super::bounds::{Bounds, NetworkKind};
 use super::keys::Keys;
 use super::model::{GhostRef, Violation, Workspace};
 use super::network::{self, Network};
-use super::parts::{EnvelopeId, GhostId, LocalId, Seen};
+use super::parts::{EnvelopeId, GhostId, Keyed, LocalId, Seen};
 use super::state::{Spent, State, ghost_share, local_share};
 use super::successor::{Expansion, Successor};
 use super::table::{Event, Table};
@@ -19,6 +19,8 @@ pub(super) struct Known {
     pub(super) table: Table,
     /// Whether the protocol's ghost holds any data.
     pub(super) has_ghost: bool,
+    /// The protocol's [`observes_actor_only`](crate::protocol::Checks::observes_actor_only).
+    pub(super) observes_actor_only: bool,
     pub(super) seen: Seen,
     /// For each directed link, whether it is cut. Nothing is sent into or delivered from a cut link.
     pub(super) cuts: Vec<bool>,
@@ -38,6 +40,8 @@ pub(super) struct Scratch {
     /// Keys of the successors that this worker has already produced in its batch, to skip duplicates. `None` outside a batch.
     produced: Option<Seen>,
     keys: Keys,
+    /// If the protocol observes only the actor: by a ghost and the actor's new local state, the ghost that results.
+    observed: Keyed<GhostId>,
     /// Every transition of the last expansion with its outcome, also to states already seen. `None` unless they are wanted.
     pub(super) transitions: Option<Vec<(Act, u32)>>,
 }
@@ -53,12 +57,23 @@ struct Candidate {
     removes: Option<usize>,
 }
 
+/// The ghost of a successor.
+#[derive(Clone, Copy)]
+struct NextGhost {
+    hash: u64,
+    /// `None` if the ghost is new, and so is only in the workspace.
+    id: Option<GhostId>,
+    /// Where properties find the ghost. One in the workspace has the latest observations, even if an equal one is interned.
+    place: GhostRef,
+}
+
 impl Scratch {
     pub(super) fn new(known: &Known) -> Self {
         Self {
             workspace: known.table.model.workspace(),
             produced: None,
             keys: Keys::default(),
+            observed: Keyed::default(),
             transitions: None,
         }
     }
@@ -270,16 +285,13 @@ impl Expander<'_> {
             hash = hash.wrapping_add(network::hash(&after, kind, &known.table.parts));
             net = Some(after);
         }
-        let mut ghost = Some(state.ghost);
-        if let Some(local) = candidate.local.filter(|_| known.has_ghost) {
-            let observed =
-                known.table.model.observe(&mut *self.scratch.workspace, state, candidate.actor, local);
+        let ghost = self.ghost_after(candidate);
+        if ghost.id != Some(state.ghost) {
             hash = hash.wrapping_sub(ghost_share(known.table.parts.ghost_hash(state.ghost)));
-            hash = hash.wrapping_add(ghost_share(observed));
-            ghost = known.table.parts.ghosts.id(observed);
+            hash = hash.wrapping_add(ghost_share(ghost.hash));
         }
         let is_symmetric = known.table.parts.renamed.is_enabled();
-        let key = if is_symmetric { self.key(candidate, net.as_deref(), ghost) } else { hash };
+        let key = if is_symmetric { self.key(candidate, net.as_deref(), ghost.id) } else { hash };
         let is_new = !known.seen.contains(&key)
             && self.scratch.produced.as_mut().is_none_or(|produced| produced.insert(key));
         if is_new {
@@ -288,24 +300,40 @@ impl Expander<'_> {
         }
     }
 
-    /// Builds a successor. `ghost` is the id of its ghost, or `None` if that is new and only in the workspace.
-    fn keep(&mut self, candidate: &Candidate, net: Network, ghost: Option<GhostId>, (hash, key): (u64, u64)) {
+    /// Returns the ghost after it has observed a candidate.
+    fn ghost_after(&mut self, candidate: &Candidate) -> NextGhost {
+        let (known, state, scratch) = (self.known, self.state, &mut *self.scratch);
+        let Table { model, parts, meta, .. } = &known.table;
+        let interned = |id| NextGhost { hash: parts.ghost_hash(id), id: Some(id), place: GhostRef::Interned(id) };
+        let Some(local) = candidate.local.filter(|_| known.has_ghost) else { return interned(state.ghost) };
+        let mut observe = || model.observe(&mut *scratch.workspace, state, candidate.actor, local);
+        let pair = u64::from(state.ghost) << 32 | u64::from(local);
+        if let Some(ghost) = scratch.observed.get(&pair).map(|id| interned(*id)) {
+            self_check!(observe() == ghost.hash, "“{}” observes more than the actor", meta.slug);
+            return ghost;
+        }
+        let hash = observe();
+        let id = parts.ghosts.id(hash);
+        scratch.observed.extend(id.filter(|_| known.observes_actor_only).map(|id| (pair, id)));
+        NextGhost { hash, id, place: GhostRef::Observed }
+    }
+
+    /// Builds a successor.
+    fn keep(&mut self, candidate: &Candidate, net: Network, ghost: NextGhost, (hash, key): (u64, u64)) {
         let (known, state, actor) = (self.known, self.state, candidate.actor);
         let (model, renamed) = (&known.table.model, &known.table.parts.renamed);
         let mut locals = state.locals.clone();
         let mut broken = None;
         if let Some(local) = candidate.local {
             locals[actor.index()] = local;
-            // The observed ghost has the latest observations, even if an equal one is interned.
-            let ghost = if known.has_ghost { GhostRef::Observed } else { GhostRef::Interned(state.ghost) };
-            broken = known.first_violation(&locals, ghost, actor, self.scratch);
+            broken = known.first_violation(&locals, ghost.place, actor, self.scratch);
             if HAS_SELF_CHECKS && renamed.is_enabled() {
                 let names = &renamed.renamings[state.trail as usize % renamed.count()];
                 let violated = broken.as_ref().map(|(id, _)| *id);
                 model.assert_equivariant(
                     &mut *self.scratch.workspace,
                     (state, actor, &locals),
-                    ghost,
+                    ghost.place,
                     violated,
                     names,
                 );
@@ -315,18 +343,18 @@ impl Expander<'_> {
         let next = State {
             locals,
             net,
-            ghost: ghost.unwrap_or(GhostId::MAX),
+            ghost: ghost.id.unwrap_or(GhostId::MAX),
             spent,
             depth,
             hash,
             trail: state.trail,
         };
-        let ghost = ghost.is_none().then(|| model.take_observed(&mut *self.scratch.workspace));
+        let ghost = ghost.id.is_none().then(|| model.take_observed(&mut *self.scratch.workspace));
         let outcome = candidate.outcome.unwrap_or(0);
         self.successors.push(Successor { next, key, act: candidate.act, outcome, ghost, broken });
     }
 
-    /// Returns a successor's key under symmetry. `net` is its network, if already built, and `ghost` is as for [`Self::keep`].
+    /// Returns a successor's key under symmetry. `net` is its network, if already built, and `ghost` is its [`NextGhost::id`].
     fn key(&mut self, candidate: &Candidate, net: Option<&[EnvelopeId]>, ghost: Option<GhostId>) -> u64 {
         let (known, state) = (self.known, self.state);
         let renamed = &known.table.parts.renamed;

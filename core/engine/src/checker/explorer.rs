@@ -63,7 +63,8 @@ impl<P: Protocol> Explorer<P> {
         let mut parts = Parts::new(renamed);
         let (model, locals, envelopes) = Typed::new(world, &mut parts);
         let table = Table::new(meta, Box::new(model), parts, Invocations::new(world, extra), bounds.commands);
-        let start = Start { table, locals, envelopes, has_ghost: size_of::<P::Ghost>() > 0 };
+        let (has_ghost, observes_actor_only) = (size_of::<P::Ghost>() > 0, P::CHECKS.observes_actor_only);
+        let start = Start { table, locals, envelopes, has_ghost, observes_actor_only };
         let mut search = Search::new(world, start, bounds);
         search.known.table.omissions.choices |=
             world.protocol().program_hooks().is_some_and(|hooks| hooks.starts_randomly());

@@ -28,6 +28,7 @@ pub(super) struct Start {
     pub(super) envelopes: Vec<EnvelopeId>,
     /// Whether the protocol's ghost holds any data.
     pub(super) has_ghost: bool,
+    pub(super) observes_actor_only: bool,
 }
 
 /// A search of any protocol. [`Explorer`](super::Explorer) documents its methods.
@@ -48,7 +49,7 @@ const JOB_STATES: usize = 2_048;
 impl Search {
     /// Starts a search. `start` must be made from `world`.
     pub(super) fn new(world: &dyn AnyWorld, start: Start, bounds: Bounds) -> Self {
-        let Start { mut table, locals, envelopes, has_ghost } = start;
+        let Start { mut table, locals, envelopes, has_ghost, observes_actor_only } = start;
         let all = || (0..world.kernel().node_count()).map(NodeId::at);
         table.omissions.disks = all().any(|node| world.disk_state(node) != DiskState::Works);
         table.omissions.operations = bounds.commands > 0 && !table.invocations.is_complete;
@@ -68,6 +69,7 @@ impl Search {
         let commands = world.roster().iter().map(|own| table.invocations.of(own.kind));
         let mut known = Known {
             has_ghost,
+            observes_actor_only,
             seen: Seen::default(),
             has_cuts: cuts.contains(&true),
             cuts,

@@ -19,6 +19,9 @@ pub struct Checks<P: Protocol> {
     /// Recomputes whatever the ghost caches about the current nodes. The model checker shares one ghost between states whose
     /// ghosts have equal hashes, so every field left out of the hash must be rebuilt here. Ordinary runs never call this.
     pub refresh: fn(&P, &mut P::Ghost, &Nodes<P>),
+    /// Whether [`Protocol::observe`] reads no node but the actor, and no property reads a field that is left out of the ghost's hash.
+    /// The model checker then observes each pair of a ghost and a node's state only once. The self-checks repeat every observation.
+    pub observes_actor_only: bool,
     /// Returns the groups of nodes that are interchangeable under the current parameters. Defaults to none.
     ///
     /// Swapping two nodes of a group must turn every execution into another execution with the same verdicts. The model
@@ -42,6 +45,7 @@ impl<P: Protocol> Checks<P> {
         unprovable: &[],
         sees_clocks: false,
         refresh: |_, _, _| (),
+        observes_actor_only: false,
         symmetric: |_| Vec::new(),
         rename: |_, _, _| (),
     };

@@ -133,6 +133,7 @@ impl Protocol for Paxos {
     const CHECKS: Checks<Self> = Checks {
         assumptions: properties::ASSUMPTIONS,
         anomalies: anomalies::ANOMALIES,
+        observes_actor_only: true,
         // Acceptors are interchangeable, and so are learners. Proposers are not: ballots are ordered by their owner, and each proposer
         // has its own value.
         symmetric: |protocol| vec![protocol.acceptors().collect(), protocol.learners().collect()],

@@ -178,6 +178,7 @@ impl Protocol for TwoPhaseCommit {
     const CHECKS: Checks<Self> = Checks {
         assumptions: assumptions::ASSUMPTIONS,
         anomalies: anomalies::ANOMALIES,
+        observes_actor_only: true,
         ..properties::CHECKS
     };
     const VIEWS: Views<Self> = Views {
