@@ -267,6 +267,9 @@ impl Expander<'_> {
             transitions.push((candidate.act, candidate.outcome.unwrap_or(0)));
         }
         let (known, state) = (self.known, self.state);
+        if candidate.outcome.is_some_and(|at| known.table.outcome(at).is_repeated) {
+            return;
+        }
         let kind = known.bounds.network;
         let mut hash = state.hash.wrapping_sub(state.spent.share()).wrapping_add(candidate.spent.share());
         if let Some(local) = candidate.local {
@@ -304,7 +307,8 @@ impl Expander<'_> {
     fn ghost_after(&mut self, candidate: &Candidate) -> NextGhost {
         let (known, state, scratch) = (self.known, self.state, &mut *self.scratch);
         let Table { model, parts, meta, .. } = &known.table;
-        let interned = |id| NextGhost { hash: parts.ghost_hash(id), id: Some(id), place: GhostRef::Interned(id) };
+        let interned =
+            |id| NextGhost { hash: parts.ghost_hash(id), id: Some(id), place: GhostRef::Interned(id) };
         let Some(local) = candidate.local.filter(|_| known.has_ghost) else { return interned(state.ghost) };
         let mut observe = || model.observe(&mut *scratch.workspace, state, candidate.actor, local);
         let pair = u64::from(state.ghost) << 32 | u64::from(local);

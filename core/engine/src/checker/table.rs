@@ -43,6 +43,8 @@ pub(super) struct Outcome {
     pub(super) sent_share: u64,
     /// Whether the handler changes nothing and sends nothing.
     pub(super) is_idle: bool,
+    /// Whether the handler's previous outcome has the same effect, as when a choice only sets a timer's delay.
+    pub(super) is_repeated: bool,
     /// The option taken at each of the handler's nondeterministic choices.
     pub(super) answers: Box<[u32]>,
 }
@@ -132,7 +134,16 @@ impl Table {
             answers.resize(asked.len(), 0);
             let is_idle = after == local && sent.is_empty();
             let given = answers.clone().into_boxed_slice();
-            self.outcomes.push(Outcome { local: after, sent, sent_share, is_idle, answers: given });
+            let previous = self.outcomes[start as usize..].last();
+            let is_repeated = previous.is_some_and(|own| own.local == after && own.sent == sent);
+            self.outcomes.push(Outcome {
+                local: after,
+                sent,
+                sent_share,
+                is_idle,
+                is_repeated,
+                answers: given,
+            });
             let tried = self.outcomes.len() - start as usize;
             let has_more = next_answers(&mut answers, &asked);
             if !has_more || tried >= ANSWERS_MAX {
