@@ -23,7 +23,8 @@ impl Check {
         let tester = self.work.tester(self.seed, &monitor);
         let wants_summary = self.format.wants_summary(console);
         let mut results = vec![];
-        for (stage, tested) in stages.iter().zip(tester.test_each(&source, &stages)) {
+        let cores = std::thread::available_parallelism().map_or(1, usize::from);
+        for (stage, tested) in stages.iter().zip(tester.test_each(&source, &stages, cores)) {
             let result = tested.unwrap_or_else(|why| why.to_result());
             if wants_summary {
                 monitor.suspend(|| {

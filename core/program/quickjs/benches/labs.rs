@@ -84,7 +84,7 @@ fn test_all(lab: &Lab, sources: &[String], seeds: u64) -> Vec<Vec<Vec<StageResul
                 ..Tester::new(playground_quickjs::catalogue(&[]))
             };
             *result = tester
-                .test_each(source, &lab.published.stages)
+                .test_each(source, &lab.published.stages, 1)
                 .map(|own| own.unwrap_or_else(|why| why.to_result()))
                 .collect();
         }

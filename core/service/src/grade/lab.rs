@@ -78,7 +78,7 @@ impl LabGrading {
         let work = || {
             while let Some((index, grades)) = next().filter(|_| !(tester.should_stop)()) {
                 for (grade, tested) in
-                    grades.iter_mut().zip(tester.test_each(&self.class.sources[index], &self.stages))
+                    grades.iter_mut().zip(tester.test_each(&self.class.sources[index], &self.stages, 1))
                 {
                     *grade = Some(StageGrade::of(tested));
                     on_progress(ended.fetch_add(1, Relaxed) + 1, count * self.stages.len());

@@ -8,8 +8,11 @@ use playground_course::lesson::Stage;
 use playground_engine::recipe::Recipe;
 use playground_program::{Catalogue, meter, spec};
 use serde::{Deserialize, Serialize};
-use std::sync::Arc;
+use std::collections::VecDeque;
+use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 use std::sync::mpsc::{Sender, channel};
+use std::sync::{Arc, Mutex};
+use std::thread;
 use std::time::Duration;
 
 /// The base computation budget for testing one lab stage, in [`meter`] units.
@@ -119,19 +122,36 @@ impl Tester {
         }
     }
 
-    /// Tests a program against each stage in turn, until the test is stopped. After a stage times out, the later stages are
-    /// reported as too slow without being run, since each could leave a busy thread behind.
+    /// Tests a program against up to `threads` stages at a time, and returns the results in order until the test is stopped.
+    /// After a stage times out, those that have not begun are reported as too slow, since each could leave a busy thread behind.
     pub fn test_each(
         &self,
         source: &str,
         stages: &[Stage],
-    ) -> impl Iterator<Item = Result<StageResult, Undecided>> {
-        let mut is_too_slow = false;
-        stages.iter().map_while(move |stage| {
-            let tested = if is_too_slow { Err(Undecided::TooSlow) } else { self.test(source, stage) };
-            is_too_slow = tested == Err(Undecided::TooSlow);
-            (tested != Err(Undecided::Stopped)).then_some(tested)
-        })
+        threads: usize,
+    ) -> impl Iterator<Item = Result<StageResult, Undecided>> + use<> {
+        let (senders, receivers): (Vec<_>, Vec<_>) = stages.iter().map(|_| channel()).unzip();
+        let waiting = Arc::new(Mutex::new(VecDeque::from_iter(stages.iter().cloned().zip(senders))));
+        let is_too_slow = Arc::new(AtomicBool::new(false));
+        for _ in 0..threads.min(stages.len()) {
+            let (tester, source) = (self.clone(), source.to_owned());
+            let (waiting, is_too_slow) = (waiting.clone(), is_too_slow.clone());
+            let next = move || waiting.lock().ok()?.pop_front();
+            // If no thread starts, the senders are dropped, and each stage is reported as broken.
+            _ = thread::Builder::new().spawn(move || {
+                while let Some((stage, sender)) = next() {
+                    let tested = if is_too_slow.load(Relaxed) {
+                        Err(Undecided::TooSlow)
+                    } else {
+                        tester.test(&source, &stage)
+                    };
+                    is_too_slow.fetch_or(tested == Err(Undecided::TooSlow), Relaxed);
+                    _ = sender.send(tested);
+                }
+            });
+        }
+        let results = receivers.into_iter().map(|own| own.recv().unwrap_or(Err(Undecided::Broken)));
+        results.take_while(|tested| *tested != Err(Undecided::Stopped))
     }
 
     /// Tests `source` against a lab stage on the calling thread. While a failing run is being shortened, sends each interim result to `failures`.
