@@ -2,7 +2,7 @@
 // `src/interpreter.rs` for the native interpreter, and by `xtask/src/bundle.rs` for the others.
 
 /* exported start */
-/* global NODE, checkAssumption, checkProperties, endHandler, fail, isFifo, hooks, labelOf, limitWork, loadProgram, lockDown, phasesOf, query, runHandler, trustData, withLimits */
+/* global NODE, checkAssumptions, checkProperties, endHandler, fail, isFifo, hooks, labelOf, limitWork, loadProgram, lockDown, phasesOf, query, runHandler, trustData, withLimits */
 /* global detectAnomalies, fieldsOfMessage, indexOf, inspectNode, linesOfHandler, refusalOfParams, settleMsOf, slice, traceHandler, traceProperty, withHiddenIds, wordAnswer */
 
 const OUTPUT_CHARS_MAX = 1 << 20;
@@ -11,7 +11,7 @@ const OUTPUT_CHARS_MAX = 1 << 20;
 const ANSWERS = {
   handle: ({ module }, content) => withHiddenIds(() => module.run(runHandler, content)),
   check: checkProperties,
-  assume: checkAssumption,
+  assume: checkAssumptions,
   detect: detectAnomalies,
   query,
   inspect: inspectNode,

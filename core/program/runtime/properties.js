@@ -1,25 +1,28 @@
 // Calls a program's properties, and its other functions of a whole run. `src/ghost.rs` and `src/call.rs` have the other side.
 
-/* exported refusalOfParams, checkAssumption, checkProperties, detectAnomalies, fieldsOfMessage, inspectNode, isFifo, labelOf, phasesOf, query, settleMsOf */
+/* exported argumentsOf, refusalOfParams, checkAssumptions, checkProperties, detectAnomalies, fieldsOfMessage, inspectNode, isFifo, labelOf, phasesOf, query, settleMsOf */
 /* global STRICT_NODE, STRICT_RUN, STRICT_STATE, fail, fromJson, paramsOf, parse, stateOf, stringify, toJson */
-/* global guardTimes, indexOf, isRecord, readerOfSeen, slice, toUntaggedJson, watchReads */
+/* global guardTimes, isRecord, observeEach, toUntaggedJson */
+
+/** @typedef {(object: object, name: string) => object} Watch Returns a stand-in for a state or the run, which notes what is read. */
 
 /**
  * Returns the nodes and the run, as a property gets them.
  *
  * @param {Seen} seen
  * @param {object} more Further members of the run.
+ * @param {Watch} watch
  */
-function argumentsOf([{ nodes, params }, fields, states, calls, times, spans], more) {
+function argumentsOf([{ nodes, params }, fields, states, calls, times, spans], more, watch = (object) => object) {
   // A built-in program's nodes last from call to call, and keep their snapshots.
   const snapshots = states.map((node, position) => (node[2] ??= {
     __proto__: STRICT_NODE,
     id: nodes[position],
     up: node[0],
-    state: watchReads(Object.setPrototypeOf(stateOf(fields, node[1]), STRICT_STATE), `${position} `),
+    state: watch(Object.setPrototypeOf(stateOf(fields, node[1]), STRICT_STATE), `${position}`),
   }));
   const run = Object.freeze({ __proto__: STRICT_RUN, params: paramsOf(params), ...(calls && { calls, spans }), ...times, ...more });
-  return [snapshots, watchReads(run, "run ")];
+  return [snapshots, watch(run, "run")];
 }
 
 /**
@@ -105,67 +108,51 @@ function fieldsOfMessage({ ownerOf }, input) {
 }
 
 /**
- * Returns the value of the first line of `input`, and the JSON of the second line.
+ * Calls the `holds` of some assumptions, each of which has its text as its key.
  *
- * @param {string} input
- * @returns {[any, string]}
+ * @param {LoadedProgram} program
+ * @param {string} input See {@link observeEach}.
  */
-function headAndSeen(input) {
-  const lineEnd = indexOf.call(input, "\n");
-  return [fromJson(slice.call(input, 0, lineEnd)), slice.call(input, lineEnd + 1)];
+function checkAssumptions({ ownerOf }, input) {
+  const module = ownerOf("assumes");
+  return observeEach(input, {
+    moduleOf: () => module,
+    prepareCopy: guardTimes,
+    call({ assumes }, text, _argument, _seen, argumentsWith) {
+      const { holds } = assumes[text];
+      return toUntaggedJson(holds(...argumentsWith({})) ?? null, "the result");
+    },
+  });
 }
 
 /**
- * Returns the JSON of the result of an assumption's `holds`.
+ * Calls some properties, each of which has its index as its key, and its memory as its argument.
  *
  * @param {LoadedProgram} program
- * @param {string} input A line with the assumption's text, and a line with what properties see.
- */
-function checkAssumption({ ownerOf }, input) {
-  const [text, json] = headAndSeen(input);
-  return ownerOf("assumes").run(({ assumes }) => {
-    const { holds } = assumes[text];
-    return toUntaggedJson(holds(...argumentsOf(readerOfSeen(json, guardTimes)(), {})) ?? null, "the result");
-  }, input);
-}
-
-/**
- * Returns the result of some properties, and the JSON of their memories.
- *
- * @param {LoadedProgram} program
- * @param {string} input A line with the index of the first property and the memory of each, and a line with what the properties see.
+ * @param {string} input See {@link observeEach}.
  */
 function checkProperties({ properties }, input) {
-  const [[first, memories], json] = headAndSeen(input);
-  const readSeen = readerOfSeen(json, guardTimes);
-  const wanted = properties.slice(first, first + memories.length);
-  const results = [];
-  // Evaluating a module costs more than most properties do, so consecutive properties share an evaluation.
-  for (let index = 0, next; (next = wanted[index]); ) {
-    const { module } = next;
-    const checkEach = (/** @type {any} */ definition) => {
-      const own = [];
-      for (let property; (property = wanted[index]) && property.module === module; index++) {
-        own.push(checkProperty(definition, property, readSeen(), memories[index]));
-      }
-      return `${own}`;
-    };
-    results.push(module.run(checkEach, json));
-  }
-  return `[${results}]`;
+  const propertyAt = (/** @type {number} */ index) => properties[index] ?? fail(`there is no property ${index}`);
+  return observeEach(input, {
+    moduleOf: (index) => propertyAt(index).module,
+    prepareCopy: guardTimes,
+    call: (definition, index, memory, [setup], argumentsWith) => checkProperty(definition, propertyAt(index), memory, setup, argumentsWith),
+  });
 }
 
 /**
+ * Returns the JSON of a property's result and of its memory.
+ *
  * @param {any} definition
  * @param {{ group: string, name: string }} path
- * @param {Seen} seen
  * @param {unknown} memory
+ * @param {Setup} setup
+ * @param {(more: object) => unknown[]} argumentsWith
  */
-function checkProperty(definition, { group, name }, seen, memory) {
-  if (group !== "sometimes" && seen[0].skipped?.includes(name)) return stringify([true, "{}"]);
-  const [snapshots, run] = argumentsOf(seen, group === "eventually" ? {} : { memory });
+function checkProperty(definition, { group, name }, memory, { skipped }, argumentsWith) {
+  if (group !== "sometimes" && skipped?.includes(name)) return stringify([true, "{}"]);
   const property = definition[group][name];
-  const result = property(snapshots, run);
+  const result = property(...argumentsWith(group === "eventually" ? {} : { memory }));
   if (group === "eventually" && result === null) return stringify([null, "{}"]);
   const isHistory = group === "always" && isRecord(result) && "isolation" in result;
   const hasText = group !== "sometimes" && isRecord(result) && !("isolation" in result) && typeof result.text === "string";
@@ -179,22 +166,20 @@ function checkProperty(definition, { group, name }, seen, memory) {
 }
 
 /**
- * Returns the JSON of the results of some detectors of anomalies.
+ * Calls some detectors. Each has its anomaly's id as its key, and the calls that this step has answered as its argument.
  *
  * @param {LoadedProgram} program
- * @param {string} input A line with the ids of the anomalies and the calls that this step has answered, and a line with what properties see.
+ * @param {string} input See {@link observeEach}.
  */
 function detectAnomalies({ ownerOf }, input) {
-  const [[ids, answered], json] = headAndSeen(input);
-  return ownerOf("anomalies").run(({ anomalies }) => {
-    const readSeen = readerOfSeen(json);
-    const results = [];
-    for (const id of ids) {
+  const module = ownerOf("anomalies");
+  return observeEach(input, {
+    moduleOf: () => module,
+    call({ anomalies }, id, answered, _seen, argumentsWith) {
       const { detect } = anomalies[id];
-      results.push(toUntaggedJson(detect(...argumentsOf(readSeen(), { answered: [...answered] })) ?? null, "the result"));
-    }
-    return `[${results}]`;
-  }, input);
+      return toUntaggedJson(detect(...argumentsWith({ answered })) ?? null, "the result");
+    },
+  });
 }
 
 /**

@@ -2,6 +2,7 @@
 //
 // A step changes one node and a few calls, and parsing the others again would be most of the work of a long run. So a built-in
 // program gets only the changes, and its functions share the parsed data. They must change no node and no call.
+// A function that takes a result from another function must read what that result depends on, since `observers.js` notes the reads.
 
 /* exported guardTimes, readerOfSeen */
 /* global UNTIMED_CALL, fromJson */

@@ -1,7 +1,7 @@
 // Runs a handler or a property once more, for the debugger and for a search's coverage: `src/trace/` and `src/coverage.rs` have the
 // other side. No verdict depends on these calls.
 
-/* exported linesOfHandler, statementLine, traceHandler, traceProperty, watchReads, watchWrites */
+/* exported NativeProxy, linesOfHandler, statementLine, traceHandler, traceProperty, watchReads, watchWrites */
 /* global NativeMap, NativeSet, checkProperties, hooks, keysOf, lineEdits, lineOfError, runHandler, stringify, tagCollection */
 
 /** `lockDown` removes the global `Proxy`. */
@@ -75,20 +75,11 @@ function traceProperty(program, input) {
   return stringify([...reads]);
 }
 
-/**
- * Returns an object that notes which of its members are read, while a property is traced. Otherwise returns the object itself.
- *
- * @template {object} T
- * @param {T} object
- * @param {string} prefix What precedes a member's name in the note.
- * @returns {T}
- */
-function watchReads(object, prefix) {
-  const { reads } = hooks;
-  if (!reads) return object;
+/** @type {Watch} Notes which members of which node are read, while a property is traced. */
+function watchReads(object, name) {
   return new NativeProxy(object, {
     get(target, key) {
-      if (typeof key === "string" && Object.hasOwn(target, key)) reads.add(prefix + key);
+      if (typeof key === "string" && Object.hasOwn(target, key)) hooks.reads?.add(`${name} ${key}`);
       return Reflect.get(target, key);
     },
   });

@@ -1,8 +1,9 @@
 //! The anomalies that a program detects. Unlike properties, they are not part of a run's state or its fingerprint.
 
-use crate::call::{call_with_seen, read_json};
+use crate::call::read_json;
 use crate::error::one_line;
 use crate::example::Witness;
+use crate::observers::{self, Observer};
 use crate::protocol::Interpreted;
 use playground_engine::protocol::{Member, Observation};
 use playground_engine::view::ExampleDetails;
@@ -28,24 +29,18 @@ fn witness<'a>(step: &Observation<'a, Interpreted>, index: usize) -> Option<&'a 
     results.get_or_init(|| detect_all(step))[index].as_ref()
 }
 
-/// Runs all detectors in one call. The call is cached, so the detectors run only if their input is new.
 fn detect_all(step: &Observation<'_, Interpreted>) -> Arc<[Option<Witness>]> {
     let Interpreted { program, roster, tables, .. } = step.protocol;
-    let answered = Json::from(step.ghost.clients.answered.0.as_slice());
+    let answered = Json::from(step.ghost.clients.answered.0.as_slice()).to_string();
     let seen = step.ghost.detectors_input(step.protocol, step.nodes);
-    let detect = |ids: &[&str]| {
-        call_with_seen(program, &format!("detect [{},{answered}]", Json::from(ids)), &seen, read_json)
-    };
-    let ids = Vec::from_iter(tables.checks.anomalies.iter().map(|anomaly| anomaly.spec().id()));
-    if let Ok(results) = detect(&ids) {
-        return (0..ids.len()).map(|index| read(&results[index], roster)).collect();
-    }
-    // An error ends the whole call, so each detector now gets a call of its own.
-    let results = ids.chunks(1).map(|id| match detect(id) {
-        Ok(results) => read(&results[0], roster),
+    let ids = tables.checks.anomalies.iter().map(|anomaly| Json::from(anomaly.spec().id()));
+    let detectors = Vec::from_iter(ids.map(|id| Observer { key: id.to_string(), argument: &answered }));
+    let results = observers::call_each(program, "detect", &detectors, &seen, |_, output| read_json(output));
+    let witnesses = results.into_iter().map(|result| match result {
+        Ok(result) => read(&result, roster),
         Err(error) => Some(described(&format!("“detect” fails: {error}"))),
     });
-    results.collect()
+    witnesses.collect()
 }
 
 fn read(result: &Json, roster: &[Member]) -> Option<Witness> {

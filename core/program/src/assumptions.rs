@@ -1,8 +1,9 @@
 //! The assumptions of a program's properties. Once a run violates an assumption, the dependent properties are “not guaranteed”.
 
-use crate::call::{call_with_seen, read_json};
+use crate::call::read_json;
 use crate::definition::checks::{Assumed, FAULTS};
 use crate::error::one_line;
+use crate::observers::{self, Observer};
 use crate::protocol::Interpreted;
 use playground_engine::action::Command;
 use playground_engine::protocol::{Detector, Observation};
@@ -55,7 +56,10 @@ pub(crate) fn violation(step: &Observation<'_, Interpreted>, index: usize) -> Op
         return fault;
     }
     let seen = step.ghost.properties_input(step.protocol, step.nodes);
-    match call_with_seen(program, &format!("assume {}", Json::from(&text[..])), &seen, read_json).as_deref() {
+    let holds = Observer { key: Json::from(&text[..]).to_string(), argument: "null" };
+    match observers::call_each(program, "assume", &[holds], &seen, |_, output| read_json(output))[0]
+        .as_deref()
+    {
         Ok(Json::Bool(true)) => None,
         Ok(Json::String(witness)) => Some(one_line(witness)),
         Ok(other) => Some(one_line(&format!("“holds” returns {other}"))),

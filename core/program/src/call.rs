@@ -1,7 +1,6 @@
 //! Calls into a program, in this thread's interpreter. `runtime/` has the other side.
-//!
-//! A call is a pure function of its input, so results are cached: heartbeats, seeking and shortening repeat most calls.
 
+use crate::cache;
 use crate::catalogue::is_built_in_program;
 use crate::data::readable;
 use crate::definition::names;
@@ -19,16 +18,10 @@ use playground_engine::view::GuardView;
 use serde::Deserialize;
 use serde_json::Value as Json;
 use std::any::Any;
-use std::cell::{Cell, RefCell};
-use std::collections::{BTreeSet, HashMap};
-use std::hash::{DefaultHasher, Hasher as _};
+use std::cell::Cell;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// The cache is emptied when its inputs and outputs reach this size.
-const CACHE_BYTES_MAX: usize = 16 << 20;
-/// The cache keeps only a hash of a longer input of a built-in program. Otherwise a long run would push its own steps out of the cache,
-/// and drawing a figure would evaluate the properties of many steps again.
-const WHOLE_INPUT_BYTES_MAX: usize = 4 << 10;
 /// Maximum size of the JSON of a node's state or of a message, in bytes.
 pub(crate) const DATA_BYTES_MAX: usize = 64 << 10;
 /// The [missing input](Handled::missing_input) of a handler that reads its clock.
@@ -45,28 +38,8 @@ pub(crate) const CLIENT: &str = "client";
 thread_local! {
     /// The slug of the program that is loaded in this thread's interpreter.
     static CURRENT: Cell<Option<&'static str>> = const { Cell::new(None) };
-    /// What the loaded built-in program has last been sent by [`call_with_seen`].
+    /// What the loaded built-in program has last been sent by [`send_with_seen`].
     static LAST_SEEN: Cell<Seen> = Cell::default();
-    static CACHE: RefCell<Cache> = RefCell::default();
-}
-
-type AnyResult = Result<Arc<dyn Any + Send + Sync>, ProgramError>;
-
-#[derive(Default)]
-struct Cache {
-    /// The results by slug and input.
-    results: HashMap<(&'static str, String), AnyResult>,
-    bytes: usize,
-}
-
-impl Cache {
-    fn insert(&mut self, key: (&'static str, String), output_bytes: usize, result: AnyResult) {
-        if self.bytes > CACHE_BYTES_MAX {
-            *self = Self::default();
-        }
-        self.bytes += key.1.len() + output_bytes;
-        self.results.insert(key, result);
-    }
 }
 
 /// Loads a program into a new instance of the interpreter, and returns its declarations.
@@ -97,72 +70,54 @@ pub(crate) fn call<T: Any + Send + Sync>(
     input: String,
     read: impl FnOnce(&str) -> Result<T, String>,
 ) -> Result<Arc<T>, ProgramError> {
-    call_cached(program, input, &|input| send(program.interpreter, program.source, input), read)
+    crate::meter::begin_call(&input);
+    let key = cache::Key::new(program.entry.meta.slug, &input);
+    if let Some(result) = cache::get(&key) {
+        return result;
+    }
+    let is_tracing = TRACING_REQUESTS.iter().any(|own| input.starts_with(own));
+    let output = when_loaded(program, is_tracing, &|| send(program.interpreter, program.source, &input));
+    let output_bytes = output.as_ref().map_or(0, String::len);
+    let result = output.and_then(|output| read(&output).map_err(ProgramError::new)).map(Arc::new);
+    cache::insert(key, output_bytes, &result);
+    result
 }
 
-/// Like [`call`], with an input of two lines: `request` and `seen`. Of `seen`, a built-in program is sent only what has changed.
-pub(crate) fn call_with_seen<T: Any + Send + Sync>(
+/// Calls the program without the cache, with two lines: `request` and `seen`. Of `seen`, a built-in program gets only what has changed.
+pub(crate) fn send_with_seen(
     program: &'static Program,
     request: &str,
     seen: &Seen,
-    read: impl FnOnce(&str) -> Result<T, String>,
-) -> Result<Arc<T>, ProgramError> {
-    let input = [request, "\n", &seen.to_json()].concat();
-    if !is_built_in_program(program.entry.meta.slug) {
-        return call(program, input, read);
-    }
-    // After a failure the program is loaded again, which empties `LAST_SEEN`.
-    let send_changes = |_: &str| {
-        let changes = seen.changes_since(&LAST_SEEN.replace(seen.clone()));
-        send(program.interpreter, program.source, &format!("{request}\n{changes}"))
-    };
-    call_cached(program, input, &send_changes, read)
-}
-
-/// Returns the cached result for `input`, or else passes `input` to the loaded program with `send_input`.
-fn call_cached<T: Any + Send + Sync>(
-    program: &'static Program,
-    input: String,
-    send_input: &dyn Fn(&str) -> Result<String, ProgramError>,
-    read: impl FnOnce(&str) -> Result<T, String>,
-) -> Result<Arc<T>, ProgramError> {
-    crate::meter::begin_call(&input);
-    let (Program { interpreter, source, .. }, slug) = (program, program.entry.meta.slug);
-    let (key, long_input) = if input.len() > WHOLE_INPUT_BYTES_MAX && is_built_in_program(slug) {
-        ((slug, digest(&input)), Some(input))
-    } else {
-        ((slug, input), None)
-    };
-    // The cache is not borrowed while the interpreter runs: WebAssembly does not unwind, so a host fault would leave it borrowed.
-    let result = CACHE.with_borrow(|cache| cache.results.get(&key).cloned()).unwrap_or_else(|| {
-        let input = long_input.as_ref().unwrap_or(&key.1);
-        // What earlier calls have left in the interpreter may be the cause of a failure. So only the first call after a load may fail.
-        let reused = (CURRENT.get() == Some(key.0)).then(|| send_input(input));
-        let output = match reused {
-            Some(Ok(output)) => Ok(output),
-            _ => {
-                load(*interpreter, source)?;
-                // A built-in program is loaded without scanning its source. Scanning and tracing together may exceed one call's limits.
-                if is_built_in_program(slug) && TRACING_REQUESTS.iter().any(|own| input.starts_with(own)) {
-                    send(*interpreter, source, "scan ")?;
-                }
-                send_input(input)
-            }
+) -> Result<String, ProgramError> {
+    when_loaded(program, false, &|| {
+        // After a failure the program is loaded again, which empties `LAST_SEEN`.
+        let json = if is_built_in_program(program.entry.meta.slug) {
+            seen.changes_since(&LAST_SEEN.replace(seen.clone()))
+        } else {
+            seen.to_json()
         };
-        let output_bytes = output.as_ref().map_or(0, String::len);
-        let result: AnyResult =
-            output.and_then(|output| Ok(Arc::new(read(&output).map_err(ProgramError::new)?) as _));
-        CACHE.with_borrow_mut(|cache| cache.insert(key, output_bytes, result.clone()));
-        result
-    });
-    Ok(result?.downcast().expect("an input is always read as the same type"))
+        send(program.interpreter, program.source, &[request, "\n", &json].concat())
+    })
 }
 
-/// Returns two independent hashes of `input`, of 64 bits each, as a text that is no input of a call.
-fn digest(input: &str) -> String {
-    let mut hasher = DefaultHasher::new();
-    hasher.write(input.as_bytes());
-    format!("{:x} {:x}", hasher.finish(), Fingerprint::of(input))
+/// Runs `send_input` while the interpreter holds `program`.
+fn when_loaded(
+    &Program { interpreter, source, .. }: &Program,
+    is_tracing: bool,
+    send_input: &dyn Fn() -> Result<String, ProgramError>,
+) -> Result<String, ProgramError> {
+    // What earlier calls have left in the interpreter may be the cause of a failure. So only the first call after a load may fail.
+    if CURRENT.get() == Some(source.slug())
+        && let Ok(output) = send_input()
+    {
+        return Ok(output);
+    }
+    load(interpreter, source)?;
+    // A built-in program is loaded without scanning its source. Scanning and tracing together may exceed one call's limits.
+    if is_tracing && is_built_in_program(source.slug()) {
+        send(interpreter, source, "scan ")?;
+    }
+    send_input()
 }
 
 /// Calls the function at `path` in the program's default export, passing it `nodes` and `run` as for a property.

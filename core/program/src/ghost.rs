@@ -1,10 +1,11 @@
 //! Follows a run with a program's own properties and with its clients. `runtime/properties.js` has the other side.
 
 use crate::anomalies::Detections;
-use crate::call::{DATA_BYTES_MAX, call_with_seen};
+use crate::call::DATA_BYTES_MAX;
 use crate::definition::Definition;
 use crate::error::{ProgramError, one_line};
 use crate::example::Witness;
+use crate::observers::{self, Observer};
 use crate::protocol::Interpreted;
 use crate::seen::Seen;
 use crate::workload::{Clients, ObservedStep, Workload, milliseconds};
@@ -44,13 +45,13 @@ pub(crate) struct Ghost {
 #[derive(Debug, Clone, Default, Hash)]
 struct Results {
     /// The results of the `always` properties, followed by those of the `sometimes` properties.
-    all: Arc<Vec<Evaluated>>,
+    all: Arc<[Arc<Evaluated>]>,
     /// The index of the first `sometimes` property.
     sometimes_start: usize,
 }
 
 /// The result of one call of a property.
-#[derive(Debug, Clone, Hash)]
+#[derive(Debug, Hash)]
 struct Evaluated {
     verdict: Verdict,
     /// The property's `memory` object after this evaluation, as JSON. A property uses it to keep data between evaluations.
@@ -274,57 +275,51 @@ fn evaluate(
     first: usize,
     memories: &[&str],
     seen: &Seen,
-) -> (Arc<Vec<Evaluated>>, Option<ProgramError>) {
+) -> (Arc<[Arc<Evaluated>]>, Option<ProgramError>) {
     let program = protocol.program;
-    let check = |first: usize, memories: &[&str]| {
-        let request = format!("check [{first},[{}]]", memories.join(","));
-        call_with_seen(program, &request, seen, |output| read_results(protocol, first, output))
-    };
-    if let Ok(results) = check(first, memories) {
-        return (results, None);
-    }
-    // An error ends the whole call, so each property now gets a call of its own.
+    let properties = Vec::from_iter(
+        (first..).zip(memories).map(|(index, argument)| Observer { key: index.to_string(), argument }),
+    );
+    let read = |offset, output: &str| read_result(protocol, first + offset, output);
     let mut first_error = None;
-    let results = (first..).zip(memories).map(|(index, memory)| match check(index, &[memory]) {
-        Ok(results) => results[0].clone(),
-        Err(error) => {
-            let (name, line) = property_at(program.definition, index);
+    let results = observers::call_each(program, "check", &properties, seen, read).into_iter().enumerate();
+    let results = results.map(|(offset, result)| {
+        result.unwrap_or_else(|error| {
+            let (name, line) = property_at(program.definition, first + offset);
             first_error.get_or_insert(error.within("a property", line));
-            Evaluated {
+            Arc::new(Evaluated {
                 verdict: Err(format!("{name} has an error")),
-                memory: (*memory).into(),
+                memory: memories[offset].into(),
                 details: Shown(None),
                 is_undecided: Shown(false),
-            }
-        }
+            })
+        })
     });
-    (Arc::new(results.collect()), first_error)
+    (results.collect(), first_error)
 }
 
-fn read_results(protocol: &Interpreted, first: usize, output: &str) -> Result<Vec<Evaluated>, String> {
-    let results: Vec<(Json, String)> = serde_json::from_str(output).map_err(|error| error.to_string())?;
-    let results = (first..).zip(results).map(|(index, (result, memory))| {
-        let (mut details, is_undecided) = (None, Shown(result.is_null()));
-        let verdict = match result {
-            _ if memory.len() > DATA_BYTES_MAX => {
-                return Err(format!("its memory is larger than {} KiB", DATA_BYTES_MAX >> 10));
-            }
-            Json::Bool(true) | Json::Null => Ok(()),
-            Json::String(text) => Err(one_line(&text)),
-            Json::Object(_) => {
-                let witness = if result.get("isolation").is_some() {
-                    isolation::judge(&result, &protocol.roster)?
-                } else {
-                    Some(Witness::read(&result, &protocol.roster)?)
-                };
-                details = witness.as_ref().map(|own| Arc::new(own.details.clone()));
-                witness.map_or(Ok(()), |own| Err(own.text))
-            }
-            _ => Err(format!("{} returns false", property_at(protocol.program.definition, index).0)),
-        };
-        Ok(Evaluated { verdict, memory, details: Shown(details), is_undecided })
-    });
-    results.collect()
+/// Reads the output of the property at `index`.
+fn read_result(protocol: &Interpreted, index: usize, output: &str) -> Result<Evaluated, String> {
+    let (result, memory): (Json, String) = serde_json::from_str(output).map_err(|error| error.to_string())?;
+    let (mut details, is_undecided) = (None, Shown(result.is_null()));
+    let verdict = match result {
+        _ if memory.len() > DATA_BYTES_MAX => {
+            return Err(format!("its memory is larger than {} KiB", DATA_BYTES_MAX >> 10));
+        }
+        Json::Bool(true) | Json::Null => Ok(()),
+        Json::String(text) => Err(one_line(&text)),
+        Json::Object(_) => {
+            let witness = if result.get("isolation").is_some() {
+                isolation::judge(&result, &protocol.roster)?
+            } else {
+                Some(Witness::read(&result, &protocol.roster)?)
+            };
+            details = witness.as_ref().map(|own| Arc::new(own.details.clone()));
+            witness.map_or(Ok(()), |own| Err(own.text))
+        }
+        _ => Err(format!("{} returns false", property_at(protocol.program.definition, index).0)),
+    };
+    Ok(Evaluated { verdict, memory, details: Shown(details), is_undecided })
 }
 
 /// Returns what a sentence calls a property, and its line unless it is in a spec.

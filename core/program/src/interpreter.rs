@@ -22,6 +22,7 @@ pub const RUNTIME: &str = concat!(
     include_str!("../runtime/main.js"),
     include_str!("../runtime/module.js"),
     include_str!("../runtime/node.js"),
+    include_str!("../runtime/observers.js"),
     include_str!("../runtime/operations.js"),
     include_str!("../runtime/properties.js"),
     include_str!("../runtime/sandbox.js"),

@@ -9,6 +9,7 @@
 
 mod anomalies;
 mod assumptions;
+mod cache;
 mod call;
 mod call_ids;
 pub mod catalogue;
@@ -33,6 +34,7 @@ pub mod listing;
 mod measures;
 pub mod meter;
 pub mod mutants;
+mod observers;
 mod pending;
 mod program;
 mod properties;

@@ -20,6 +20,53 @@ pub(crate) struct Seen {
     pub(crate) spans: Option<Vec<String>>,
 }
 
+/// A set of parts of [`Seen`], as bits: the calls with their spans, the times, and then each field of the nodes' states.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Reads(pub(crate) u32);
+
+impl Reads {
+    pub(crate) const NOTHING: Self = Self(0);
+    pub(crate) const EVERYTHING: Self = Self(u32::MAX);
+    const CALLS_BIT: usize = 0;
+    const TIMES_BIT: usize = 1;
+    const FIRST_FIELD_BIT: usize = 2;
+    /// This bit stands for all further fields. JavaScript's bit operations have 31 bits and a sign.
+    const LAST_BIT: usize = 30;
+
+    fn has(self, bit: usize) -> bool {
+        self.0 >> bit.min(Self::LAST_BIT) & 1 == 1
+    }
+}
+
+/// A [`Seen`] whose states are split into their fields, so that several parts of it are cheap to take.
+pub(crate) struct Split<'a> {
+    seen: &'a Seen,
+    states: Vec<Vec<&'a str>>,
+}
+
+impl<'a> Split<'a> {
+    pub(crate) fn new(seen: &'a Seen) -> Self {
+        Self { seen, states: seen.nodes.iter().map(|(_, state)| state.split('\n').collect()).collect() }
+    }
+
+    /// Returns a text that is equal for two inputs only if they agree on `reads`, on the setup, and on which nodes are up.
+    pub(crate) fn part(&self, reads: Reads) -> String {
+        let Seen { setup, nodes, calls, times, spans, .. } = self.seen;
+        let bits = reads.0.to_string();
+        let mut lines = vec![&*bits, setup];
+        for ((is_up, _), fields) in nodes.iter().zip(&self.states) {
+            lines.push(if *is_up { "up" } else { "down" });
+            let read = (Reads::FIRST_FIELD_BIT..).zip(fields).filter(|(bit, _)| reads.has(*bit));
+            lines.extend(read.map(|(_, json)| *json));
+        }
+        if reads.has(Reads::CALLS_BIT) {
+            lines.extend(calls.iter().chain(spans).flatten().map(String::as_str));
+        }
+        lines.extend(times.as_deref().filter(|_| reads.has(Reads::TIMES_BIT)));
+        lines.join("\n")
+    }
+}
+
 impl Seen {
     /// Returns a JSON array of all members. The array ends with the calls if there are neither times nor spans.
     pub(crate) fn to_json(&self) -> String {

@@ -867,7 +867,7 @@ function shardCard({ id, up, state }, run) {
   const word = (/** @type {string} */ own) => inBank(own, hasAccounts(run));
   if (keys.length > 1) return { role: `shard: ${word(value)}`, value: word(others.join(", ")), epoch };
   const old = modeOf(run) === snapshot && state.versions.at(-2);
-  // The step's sentence follows only the parameters, so the card also gives the name that the sentence uses.
+  // The card also gives the name in the step's sentence, which follows only the parameters.
   const doctor = namesDoctors(params) && keys[0] === firstKey(id) ? `shard: ${keys[0]} is ${doctorOf(keys[0])}` : "shard";
   const shard = hasAccounts(run) && !params.accounts ? `shard: ${value}` : doctor;
   const role = old && isOf(old, keys[0] ?? "") ? `older ${keys[0]} = ${old.value}` : shard;
@@ -1011,7 +1011,7 @@ function clientBoxes(run) {
   const boxes = new Map();
   const seen = new Set();
   for (const { step, node, state } of run.steps) {
-    // A client's first state in a truncated history also holds older events.
+    // A client's first state in a cut history also holds older events.
     const isNew = run.step <= FIGURE_STEPS || seen.has(node);
     seen.add(node);
     for (const { id: txn, outcome, ops } of allAt(state)) {
@@ -1242,7 +1242,7 @@ function classesOf(run) {
   let count = 0;
   for (const { step, node, state } of run.steps) {
     count = Math.max(count, classesRuledOut([...states.set(node, state).values()]));
-    // The schedule shows a read as soon as its shard has answered, before the client has the value.
+    // The schedule shows a read once its shard has answered, before the client has the value.
     const isDirty = reads.some(({ sent, body }) => sent === step && isUncommitted(body.version.writer));
     if (isDirty) count = Math.max(count, CLASSES.indexOf("cascadeless") + 1);
   }
@@ -1276,18 +1276,20 @@ function transactionsOf(nodes, { calls, params: { accounts } }) {
 }
 
 /**
- * Computes a value once for a step. The checks of one step get the same `calls`, and share the value there.
+ * Computes a value once for all checks of a step, which share `calls`.
  *
- * @type {<T>(run: Calls, name: string, compute: () => T) => T}
+ * @type {<T>(nodes: Nodes, run: Calls, name: string, compute: () => T) => T}
  */
-function once({ calls }, name, compute) {
+function once(nodes, { calls }, name, compute) {
+  // Reads all fields, or the check would not be repeated when one changes.
+  Object.values(nodes[0]?.state ?? {});
   const shared = Object(calls);
   shared[name] ??= compute();
   return shared[name];
 }
 
-/** Returns the transactions, for a caller that changes none of them. @type {typeof transactionsOf} */
-const sharedTransactions = (nodes, run) => once(run, "transactions", () => transactionsOf(nodes, run));
+/** The caller must not change the result. @type {typeof transactionsOf} */
+const sharedTransactions = (nodes, run) => once(nodes, run, "all", () => transactionsOf(nodes, run));
 
 const isCommitted = (/** @type {Outline} */ { outcome }) => outcome === "committed";
 const isAborted = (/** @type {Outline} */ { outcome }) => outcome === "aborted";
@@ -1297,7 +1299,7 @@ const allAt = (/** @type {State} */ { txn }) => (txn ? [...(txn.past ?? []), txn
 const shardState = (nodes, key) =>
   /** @type {State} */ (nodes.find(({ id }) => id === shardOf(key))?.state);
 
-/** Returns the transactions, if all have committed and ended. @type {typeof transactionsOf} */
+/** The transactions, if all have committed and ended. @type {typeof transactionsOf} */
 function finished(nodes, run) {
   const all = transactionsOf(nodes, run);
   const isClean = run.calls.every(({ reply }) => reply && reply.type !== "error");
@@ -1510,7 +1512,7 @@ function describeAnomaly(name, { from: read, to: write, key }, back) {
  * @type {(nodes: Nodes, run: Calls) => { edges: Dependency[], rest: Placed[] }}
  */
 function committedGraph(nodes, run) {
-  return once(run, "graph", () => {
+  return once(nodes, run, "graph", () => {
     const committed = sharedTransactions(nodes, run).filter(isCommitted);
     const edges = committed.length < 2 ? [] : dependenciesOf(nodes, committed);
     return { edges, rest: serialize(committed, edges).rest };
@@ -1518,7 +1520,7 @@ function committedGraph(nodes, run) {
 }
 
 /** @type {(nodes: Nodes, run: Calls) => Record<string, Witness>} */
-const cyclesOf = (nodes, run) => once(run, "cycles", () => findCycles(nodes, run));
+const cyclesOf = (nodes, run) => once(nodes, run, "cycles", () => findCycles(nodes, run));
 
 /** @type {typeof cyclesOf} */
 function findCycles(nodes, run) {
@@ -1528,7 +1530,7 @@ function findCycles(nodes, run) {
   const found = {};
   /** @type {(a: Access, b: Access) => string} */
   const pair = (a, b) => `${a.txn.id} ${b.txn.id}`;
-  // The number of pairs is quadratic, so only the first transactions are covered.
+  // Pairs are quadratic, so only the first transactions are covered.
   const conflicts = mutualConflicts(nodes, rest.slice(0, 24));
   const byPair = Map.groupBy(conflicts, ({ from, to }) => pair(from, to));
   const named = new Set();
@@ -1608,7 +1610,7 @@ function classesRuledOut(states) {
 function isRuledOut(index) {
   return (nodes, run) => {
     if (modeOf(run) !== none) return false;
-    run.memory.found ||= once(run, "ruledOut", () => classesRuledOut(nodes.map(({ state }) => state))) > index;
+    run.memory.found ||= once(nodes, run, "ruledOut", () => classesRuledOut(nodes.map(({ state }) => state))) > index;
     return run.memory.found;
   };
 }
@@ -1860,7 +1862,7 @@ export default {
     "read committed": checkReadCommitted,
   },
   eventually: {
-    // A queued statement gets a provisional reply. Only the user can end its wait, so waiting is no failure.
+    // Only the user can end the wait of a queued statement, so waiting is no failure.
     "every queued statement has run": (nodes) =>
       nodes.some(({ state }) => state.txn?.queue?.length) ? null : true,
   },

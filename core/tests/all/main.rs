@@ -21,6 +21,7 @@ mod every_protocol;
 mod experiments;
 mod explore;
 mod explore_commands;
+mod explore_observing;
 mod explore_symmetry;
 mod failure_detector;
 mod figures;

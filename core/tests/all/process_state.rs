@@ -26,7 +26,7 @@ const STATE: &[(&str, &str, &str)] = &[
     ),
     ("core/program/quickjs/src/lib.rs", "PROGRAMS", PROGRAMS),
     (
-        "core/program/src/call.rs",
+        "core/program/src/cache.rs",
         "CACHE",
         "A call is a pure function of the key, so a miss only repeats the call.",
     ),

@@ -26,7 +26,7 @@ pub(super) fn of_failure(played: &mut Played, trace: &Trace, failure: &Failure) 
     played.session.seek(failure.step);
     let (ghost, nodes) = (played.world().ghost(), played.world().nodes());
     let index = always.or(ghost.unmet_index.0.filter(|_| property == LIVENESS))?;
-    let input = format!("reads [{index},[{memory}]]\n{}", ghost.what_properties_see(&played.protocol, nodes));
+    let input = format!("reads [[{index},{memory}]]\n{}", ghost.what_properties_see(&played.protocol, nodes));
     let output = call_for_json(program, input).ok()?;
     let has_read = |what: String| output.as_array().is_some_and(|all| all.contains(&what.into()));
     let all = (0..trace.nodes.len()).flat_map(|node| (0..trace.fields.len()).map(move |field| (node, field)));

@@ -174,8 +174,8 @@ fn a_property_cannot_leave_a_value_on_the_getters_that_all_calls_share() {
 /// The checks of a built-in program share their data, also from step to step. Each check of a user's program has its own copy.
 #[test]
 fn a_built_in_program_has_the_findings_of_a_users_copy() {
-    let finding_steps = |entry: &Entry| {
-        let mut session = entry.scenario(entry.scenarios[0].id).unwrap().session;
+    let finding_steps = |entry: &Entry, id| {
+        let mut session = entry.scenario(id).unwrap().session;
         session.seek(session.length());
         let findings = session.findings();
         let failures = findings.properties.iter().map(|own| Some(own.failure.as_ref()?.step));
@@ -185,6 +185,8 @@ fn a_built_in_program_has_the_findings_of_a_users_copy() {
     for built_in in playground_quickjs::catalogue(&[]).all() {
         let path = format!("{}/../systems/{}.js", env!("CARGO_MANIFEST_DIR"), built_in.meta.slug);
         let copy = load(&std::fs::read_to_string(&path).unwrap()).unwrap().entry;
-        assert_eq!(finding_steps(built_in), finding_steps(&copy), "{path}");
+        for id in built_in.scenarios.iter().map(|own| own.id) {
+            assert_eq!(finding_steps(built_in, id), finding_steps(&copy, id), "{path}: {id}");
+        }
     }
 }

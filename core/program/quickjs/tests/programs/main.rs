@@ -23,6 +23,7 @@ mod mistakes;
 mod modes;
 mod mutants;
 mod no_time;
+mod observers;
 mod operations;
 mod own_names;
 mod parameters;
