@@ -66,6 +66,24 @@ fn a_diagram_is_drawn_and_its_events_are_related_by_pointer() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_long_diagram_is_drawn_when_the_typing_pauses_and_a_short_one_at_once() {
+    // No timer can fire before this script ends, and the page renders in microtasks.
+    const TYPE: &str = "const field = document.querySelector('#exercise-text'); field.value = arguments[0];
+        field.dispatchEvent(new Event('input', { bubbles: true }));
+        return (async () => { for (let turn = 0; turn < 100; turn++) await null;
+            return [field.value === arguments[0], document.querySelector('.exercise-picture svg').textContent.includes(arguments[1])] })()";
+    Visit::wide().still().run("long-diagram", "#exercise/diagram/P:%20a%0AQ:%20b/v1", |page| {
+        let typed = |text: &str, name: &str| page.eval_with(TYPE, &[text.into(), name.into()]);
+        page.wait_for(".exercise-picture svg")?;
+        let long = format!("P:{}\nQ: b", String::from_iter((0..400).map(|index| format!(" e{index}"))));
+        assert_eq!(typed(&long, "e399")?, serde_json::json!([true, true]));
+        assert_eq!(typed(&format!("{long} last"), "last")?, serde_json::json!([true, false]));
+        page.wait_until("return document.querySelector('.exercise-picture svg').textContent.includes('last')")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_student_practises_on_a_phone_and_keeps_the_answers_through_a_reload() {
     const FIRST: &str = ".exercise-questions input";
     Visit::phone().still().run("practice", "#exercise/diagram", |page| {

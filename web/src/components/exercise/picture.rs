@@ -7,7 +7,7 @@ use playground_exercise::{Evidence, Exercise};
 use playground_scene::arrows::Arrow;
 use playground_scene::exercise::{self, DiagramLayout};
 use playground_scene::geometry::Point;
-use playground_scene::{Color, Shape};
+use playground_scene::{Color, Picture, Shape};
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
@@ -45,7 +45,7 @@ pub(crate) fn ExercisePicture(props: &ExercisePictureProps) -> Html {
     let width = room.map(|room| room.min(LAYOUT_WIDTH_MAX.max(room / ZOOM_MAX)));
     let drawn =
         use_memo((props.exercise.clone(), props.evidence.clone(), width), |(own, evidence, width)| {
-            width.map(|width| exercise::draw(own, evidence, width))
+            width.map(|width| Rc::new(exercise::draw(own, evidence, width)))
         });
     let (Some(room), Some(width), Some(mut picture)) = (room, width, (*drawn).clone()) else {
         return html! { <div ref={frame} class="exercise-picture" /> };
@@ -54,7 +54,9 @@ pub(crate) fn ExercisePicture(props: &ExercisePictureProps) -> Html {
     let can_draw = props.on_draw.is_some() && matches!(*props.exercise, Exercise::Diagram(_));
     if let Some((from, to)) = drag.filter(|(from, to)| can_draw && from.distance(*to) > CLICK_DISTANCE_MAX) {
         let arrow = Arrow::straight(from, to);
-        picture.shapes.push(Shape::path(arrow.shaft() + &arrow.head(9.0)).stroke(Color::Accent, 2.0));
+        Rc::make_mut(&mut picture)
+            .shapes
+            .push(Shape::path(arrow.shaft() + &arrow.head(9.0)).stroke(Color::Accent, 2.0));
     }
     let point = {
         let canvas = canvas.clone();
@@ -102,8 +104,20 @@ pub(crate) fn ExercisePicture(props: &ExercisePictureProps) -> Html {
         <div ref={frame} class="exercise-picture" role="img" aria-label={&props.description} tabindex={is_scrolling.then_some("0")}>
             <div ref={canvas} class={classes!(can_draw.then_some("can-draw"), is_scrolling.then_some("is-scrolling"))}
                 {onpointerdown} {onpointermove} {onpointerup} onpointercancel={&on_cancel} onpointerleave={on_cancel}>
-                { paint::magnified(&picture, zoom) }
+                <Painted {picture} {zoom} />
             </div>
         </div>
     }
+}
+
+#[derive(Properties, PartialEq)]
+struct PaintedProps {
+    picture: Rc<Picture>,
+    zoom: f64,
+}
+
+/// The elements of a picture, which may be thousands. As a component, they are left alone while only the callbacks around them change.
+#[component]
+fn Painted(PaintedProps { picture, zoom }: &PaintedProps) -> Html {
+    paint::magnified(picture, *zoom)
 }

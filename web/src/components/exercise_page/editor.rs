@@ -1,6 +1,7 @@
 //! The text of an exercise with its answers, beside its picture.
 
 use super::kept;
+use super::pause::use_text_at_pause;
 use super::share::ShareMenu;
 use super::sheet::{Sheet, href};
 use crate::components::exercise::answers::use_answers;
@@ -34,7 +35,8 @@ pub(super) struct EditorProps {
 /// One exercise. Give it the exercise's kind as its key.
 #[component]
 pub(super) fn Editor(EditorProps { sheet, on_change }: &EditorProps) -> Html {
-    let Sheet { kind, text, is_practice } = sheet.clone();
+    let Sheet { kind, text: typed_text, is_practice } = sheet.clone();
+    let (text, on_key) = use_text_at_pause(&typed_text);
     let answers = use_answers(kind, &text, !is_practice);
     // While a line is half typed, the last picture stays, dimmed. For another text altogether, the notation stands there.
     let last_read = use_mut_ref(|| None);
@@ -48,6 +50,8 @@ pub(super) fn Editor(EditorProps { sheet, on_change }: &EditorProps) -> Html {
     };
     let pictured = last_read.borrow().clone().filter(|(old, _)| is_alike(old)).map(|(_, exercise)| exercise);
     let on_draw = use_drawing(sheet, answers.exercise.as_deref().ok());
+    // A place in the picture of an older text may not exist in the typed text.
+    let on_draw = on_draw.map(|own| if text == typed_text { own } else { Callback::noop() });
     let drafts = use_drafts();
     let typed = move |event: &Event| Sheet {
         kind,
@@ -59,6 +63,7 @@ pub(super) fn Editor(EditorProps { sheet, on_change }: &EditorProps) -> Html {
         on_change.reform(move |event: InputEvent| {
             let sheet = typed(&event);
             kept::edit(&drafts, &sheet);
+            on_key.emit(());
             sheet
         })
     };
@@ -109,7 +114,7 @@ pub(super) fn Editor(EditorProps { sheet, on_change }: &EditorProps) -> Html {
                 { manual::EXERCISES.link("quiet") }
             </div>
             <div class="exercise-text">
-                <textarea id="exercise-text" value={text.clone()} rows={rows.clamp(5, 14).to_string()} wrap={if is_prose { "soft" } else { "off" }} spellcheck="false" autocapitalize="off"
+                <textarea id="exercise-text" value={typed_text} rows={rows.clamp(5, 14).to_string()} wrap={if is_prose { "soft" } else { "off" }} spellcheck="false" autocapitalize="off"
                     aria-label={kind.title()} aria-invalid={error.is_some().then_some("true")} aria-describedby="exercise-notes" {oninput} {onblur} />
                 <div id="exercise-notes">
                     if let Some(error) = error {

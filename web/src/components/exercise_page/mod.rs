@@ -4,6 +4,7 @@
 
 mod editor;
 mod kept;
+mod pause;
 mod share;
 mod sheet;
 mod sketch;
