@@ -43,6 +43,8 @@ pub(crate) enum Work {
     Grade { lesson: String, answers: String },
     /// Answers a typed diagram. The page has the diagram already, and redraws it after one more character.
     Exercise(String),
+    /// Types one more character into a diagram, until the next frame shows that character in the text box.
+    Key(String),
     /// Prints this many problem sheets with their keys.
     Sheets(u64),
 }
@@ -115,12 +117,9 @@ pub(crate) fn all(product: &Path) -> Result<Vec<Case>> {
         };
         add("grading", subject, "student", [30, 300].map(grade).into());
     }
-    add(
-        "exercise",
-        "diagram",
-        "event",
-        [50, 500].map(|count| (count, Work::Exercise(diagram(count)))).into(),
-    );
+    for (feature, work) in [("exercise", Work::Exercise as fn(String) -> Work), ("key", Work::Key)] {
+        add(feature, "diagram", "event", [50, 500].map(|count| (count, work(diagram(count)))).into());
+    }
     add("sheets", "four questions", "sheet", [15, 150].map(|count| (count, Work::Sheets(count))).into());
     Ok(cases)
 }

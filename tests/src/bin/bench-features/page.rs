@@ -137,11 +137,15 @@ fn plan(work: &Work) -> Result<Option<Plan>> {
             let grade = "find('.marking-controls .primary').click(); await shown('.marking-class')";
             Plan { texts: vec![lesson.clone(), answers.clone()], ..plan("#teaching".into(), before, grade) }
         }
-        Work::Exercise(text) => {
+        Work::Exercise(text) | Work::Key(text) => {
             let before = "await change('#exercise-text', { value: texts[0] }); await until(() => find('.exercise-picture')?.textContent.includes('e49'))";
-            let key = "await change('#exercise-text', { value: texts[0].replace('P0:', 'P0x:') });
-                await until(() => find('.exercise-picture').textContent.includes('P0x')); await new Promise(requestAnimationFrame)";
-            Plan { texts: vec![text.clone()], ..plan("#exercise/diagram".into(), before, key) }
+            let mut key =
+                String::from("await change('#exercise-text', { value: texts[0].replace('P0:', 'P0x:') });");
+            if let Work::Exercise(_) = work {
+                key += "await until(() => find('.exercise-picture').textContent.includes('P0x'));";
+            }
+            key += "await new Promise(requestAnimationFrame)";
+            Plan { texts: vec![text.clone()], ..plan("#exercise/diagram".into(), before, &key) }
         }
         Work::Sheets(copies) => {
             let before = format!(
@@ -150,6 +154,17 @@ fn plan(work: &Work) -> Result<Option<Plan>> {
             let draw = "await click('Draw'); await until(() => button('Save the keys'))";
             Plan { texts: vec![read(SHEET)?], ..plan("#teaching".into(), &before, draw) }
         }
-        Work::Sweep(..) | Work::Export(_) => return Ok(None),
+        Work::Export(run) => {
+            let (address, ready) = at(run, run.steps);
+            let before = format!(
+                "{ready}; await click('Share'); await click('Export');
+                 for (const [label, value] of [['Picture', 'Figure'], ['Format', 'PDF'], ['Steps', 'Every step']]) {{
+                     await change(`.export-form [aria-label=${{label}}]`, {{ value }});
+                 }}"
+            );
+            let save = "find('.export-save button').click(); await until(() => find('.export-save p').textContent.includes('.pdf'))";
+            plan(address, &before, save)
+        }
+        Work::Sweep(..) => return Ok(None),
     }))
 }

@@ -15,7 +15,7 @@ pub(crate) fn time(product: &Path, work: &Work) -> Result<Option<f64>> {
     let read = |path: &str| fs::read_to_string(in_repository(path));
     let (line, files) = match work {
         Work::Open(run) => (format!("replay {} --summary", run.link), vec![]),
-        Work::Step(_) | Work::Seek(_) => return Ok(None),
+        Work::Step(_) | Work::Seek(_) | Work::Key(_) => return Ok(None),
         Work::Search(slug, limit) => (format!("explore {slug} {SEARCH} {limit}"), vec![]),
         Work::Sweep(run, seeds) => {
             (format!("sweep {} --seeds 1..{} --threads 1", run.link, seeds + 1), vec![])
