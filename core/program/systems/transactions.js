@@ -1281,7 +1281,7 @@ function transactionsOf(nodes, { calls, params: { accounts } }) {
  * @type {<T>(nodes: Nodes, run: Calls, name: string, compute: () => T) => T}
  */
 function once(nodes, { calls }, name, compute) {
-  // Reads all fields, or the check would not be repeated when one changes.
+  // Reads all fields, so that a change in any repeats the check.
   Object.values(nodes[0]?.state ?? {});
   const shared = Object(calls);
   shared[name] ??= compute();
