@@ -1277,12 +1277,10 @@ function transactionsOf(nodes, { calls, params: { accounts } }) {
 
 /**
  * Computes a value once for all checks of a step, which share `calls`.
- *
  * @type {<T>(nodes: Nodes, run: Calls, name: string, compute: () => T) => T}
  */
 function once(nodes, { calls }, name, compute) {
-  // Reads all fields, so that a change in any repeats the check.
-  Object.values(nodes[0]?.state ?? {});
+  Object.values(nodes[0]?.state ?? {}); // Reads all fields, so that a change in any repeats the check.
   const shared = Object(calls);
   shared[name] ??= compute();
   return shared[name];
