@@ -11,7 +11,7 @@ use playground_core::script::{Aliases, STEPS_MAX, TEXT_BYTES_MAX};
 use playground_service::address::{Address, Target, find_protocol, link_overflow};
 use std::path::Path;
 
-const PLAYING: &str = "Playing the run";
+pub(crate) const PLAYING: &str = "Playing the run";
 
 /// The help of the argument `RUN`, after its first line.
 pub(crate) const RUN_FORMS: &str = "\

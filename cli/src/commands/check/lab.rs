@@ -6,7 +6,7 @@ use crate::error::{Result, Status, error};
 use crate::input::file::read_program;
 use crate::output::report::{LITERAL, PLAIN, Report, STRONG, WARNING};
 use crate::output::{Console, Page};
-use crate::work::{self, Monitor, Partial};
+use crate::work::{self, Monitor, Partial, with_spinner};
 use playground_core::recipe::Recipe;
 use playground_course::lesson::Stage;
 use playground_service::check::Verdict;
@@ -19,20 +19,19 @@ impl Check {
         let stages = self.stages(lesson, console)?;
         let source = read_program(Path::new(&self.file), console.input)?;
         let monitor = Monitor::start(console.environment, &self.time_limit);
-        monitor.phase("[{bar:30}] {human_pos} of {human_len} stages");
         let tester = self.work.tester(self.seed, &monitor);
         let wants_summary = self.format.wants_summary(console);
         let mut results = vec![];
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
-        for (stage, tested) in stages.iter().zip(tester.test_each(&source, &stages, cores)) {
+        let mut tests = tester.test_each(&source, &stages, cores);
+        for (number, stage) in (1..).zip(&stages) {
+            let label = format!("Testing stage {number} of {}", stages.len());
+            let Some(tested) = with_spinner(console.environment, &label, || tests.next()) else { break };
             let result = tested.unwrap_or_else(|why| why.to_result());
             if wants_summary {
-                monitor.suspend(|| {
-                    console.report(|report| describe_stage(stage, &result, self.hints, report))
-                })?;
+                console.report(|report| describe_stage(stage, &result, self.hints, report))?;
             }
             results.push(result);
-            monitor.show(results.len() as u64, stages.len() as u64, String::new);
         }
         // The last failure may have been stopped while it was shortened.
         let has_ended =

@@ -5,9 +5,10 @@ mod summary;
 
 use crate::args::values;
 use crate::error::{Result, Status, error};
-use crate::input::run::{RUN_FORMS, Run};
+use crate::input::run::{PLAYING, RUN_FORMS, Run};
 use crate::output::{Console, Page};
 use crate::protocols::catalogue;
+use crate::work::with_spinner;
 use playground_core::script::{self, tell};
 use playground_core::session::Session;
 use playground_core::toolkit::vector_clock::Relation;
@@ -69,8 +70,8 @@ impl Replay {
                 Run::Text { text, name } => (text, name),
                 _ => (text_of(&run, console)?, "the run".into()),
             };
-            console
-                .print_user_text(&tell(&catalogue(), &text).map_err(|error| error!("{name}, {error}"))?)?;
+            let told = with_spinner(console.environment, PLAYING, || tell(&catalogue(), &text));
+            console.print_user_text(&told.map_err(|error| error!("{name}, {error}"))?)?;
         } else {
             let opened = run.open(console)?;
             console.offer(|| Some(Page::run_at(&opened.session.recipe(), opened.opens_at)));
