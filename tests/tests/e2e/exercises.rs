@@ -67,18 +67,24 @@ fn a_diagram_is_drawn_and_its_events_are_related_by_pointer() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_long_diagram_is_drawn_when_the_typing_pauses_and_a_short_one_at_once() {
-    // No timer can fire before this script ends, and the page renders in microtasks.
-    const TYPE: &str = "const field = document.querySelector('#exercise-text'); field.value = arguments[0];
-        field.dispatchEvent(new Event('input', { bubbles: true }));
-        return (async () => { for (let turn = 0; turn < 100; turn++) await null;
-            return [field.value === arguments[0], document.querySelector('.exercise-picture svg').textContent.includes(arguments[1])] })()";
+    // Holds back the timers that wait for a pause. One ends the pause, and one, which is set after each render, writes the address.
+    const HOLD_TIMERS: &str = "const set = setTimeout; self.held = [];
+        self.setTimeout = (action, ms) => ms === 250 ? -held.push(action) : set(action, ms)";
     Visit::wide().still().run("long-diagram", "#exercise/diagram/P:%20a%0AQ:%20b/v1", |page| {
-        let typed = |text: &str, name: &str| page.eval_with(TYPE, &[text.into(), name.into()]);
+        let shows = |name| {
+            format!("return document.querySelector('.exercise-picture svg').textContent.includes('{name}')")
+        };
         page.wait_for(".exercise-picture svg")?;
+        page.eval(HOLD_TIMERS)?;
         let long = format!("P:{}\nQ: b", String::from_iter((0..400).map(|index| format!(" e{index}"))));
-        assert_eq!(typed(&long, "e399")?, serde_json::json!([true, true]));
-        assert_eq!(typed(&format!("{long} last"), "last")?, serde_json::json!([true, false]));
-        page.wait_until("return document.querySelector('.exercise-picture svg').textContent.includes('last')")
+        fill(page, TEXT, &long)?;
+        page.wait_until(&format!("{} && held.length > 0", shows("e399")))?;
+        page.eval("held.length = 0")?;
+        fill(page, TEXT, &format!("{long} last"))?;
+        page.wait_until("return held.length >= 2")?;
+        assert_eq!(page.eval(&shows("last"))?, false);
+        page.eval("held[0]()")?;
+        page.wait_until(&shows("last"))
     });
 }
 

@@ -57,7 +57,14 @@ pub(crate) fn time(product: &Path, work: &Work) -> Result<Option<f64>> {
         "{HELPERS} (async () => {{ {began} {timed}; return (performance.now() - began) / 1000 }})()
          .then(seconds => self.timing = {{ seconds }}, error => self.timing = {{ error: String(error) }})"
     );
-    page.eval_with(&script, &Vec::from_iter(texts.iter().map(|text| json!(text))))?;
+    let start = |page: &Page| {
+        page.eval_with(&script, &Vec::from_iter(texts.iter().map(|text| json!(text)))).map(drop)
+    };
+    match work {
+        // Otherwise the browser would save the file in the working directory.
+        Work::Export(_) => _ = page.download(start)?,
+        _ => start(&page)?,
+    }
     page.wait_until("return !!self.timing")?;
     let timing = page.eval("return self.timing")?;
     page.close();
