@@ -3,8 +3,11 @@
 /* exported observeEach */
 /* global NativeProxy, argumentsOf, fromJson, hooks, indexOf, readerOfSeen, slice, watchReads */
 
-/** The bits of `Reads` in `src/seen.rs`. The last bit stands for all further fields. */
-const [CALLS_BIT, TIMES_BIT, FIRST_FIELD_BIT, LAST_BIT] = [0, 1, 2, 30];
+// The bits of `Reads` in `src/seen.rs`.
+const CALLS_BIT = 0;
+const TIMES_BIT = 1;
+const FIRST_FIELD_BIT = 2;
+const LAST_BIT = 30;
 
 /** @type {Record<string | symbol, true | undefined>} The members of states and of the run that the current function has read. */
 let readMembers = {};
@@ -57,7 +60,8 @@ function observeEach(input, { moduleOf, prepareCopy, call }) {
   const wanted = fromJson(slice.call(input, 0, lineEnd));
   const readSeen = readerOfSeen(slice.call(input, lineEnd + 1), prepareCopy);
   const watch = hooks.reads ? watchReads : noteReads;
-  let [index, output] = [0, ""];
+  let index = 0;
+  let output = "";
   while (index < wanted.length) {
     const module = moduleOf(wanted[index][0]);
     // Evaluating a module costs more than most functions do, so consecutive functions share an evaluation.

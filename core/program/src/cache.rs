@@ -34,7 +34,7 @@ impl Key {
     }
 }
 
-/// One of the [functions that observe each step](crate::observers).
+/// Identifies one property, detector or assumption of a program. See [`crate::observers`].
 #[derive(PartialEq, Eq, Hash)]
 pub(crate) struct ObserverKey {
     pub(crate) slug: &'static str,
@@ -45,9 +45,9 @@ pub(crate) struct ObserverKey {
 #[derive(Default)]
 struct Cache {
     results: HashMap<Key, Result<Arc<dyn Any + Send + Sync>, ProgramError>>,
-    /// All that each observer has read so far.
+    /// For each observer, the parts of the input that any of its calls has read.
     reads: HashMap<ObserverKey, Reads>,
-    /// The ids of the parts of inputs that observers have read.
+    /// An id for each distinct content of those parts. A result's key has the id, so that observers share one copy of the content.
     parts: HashMap<Key, u64>,
     /// The last of those ids. It is not reset when the cache is emptied, because a caller may still hold an id.
     last_id: u64,
@@ -81,7 +81,7 @@ pub(crate) fn insert<T: Any + Send + Sync>(
     });
 }
 
-/// Adds `reads` to what an observer has read so far, and returns the sum.
+/// Adds `reads` to the parts of the input that `observer` has read so far, and returns the union.
 pub(crate) fn add_reads(observer: ObserverKey, reads: Reads) -> Reads {
     CACHE.with_borrow_mut(|cache| {
         let all = cache.reads.entry(observer).or_insert(reads);
@@ -90,7 +90,7 @@ pub(crate) fn add_reads(observer: ObserverKey, reads: Reads) -> Reads {
     })
 }
 
-/// Returns an id that no other part of an input has.
+/// Returns the id of a part of an input. Two parts with different contents never get the same id.
 pub(crate) fn id_of_part(part: Key) -> u64 {
     CACHE.with_borrow_mut(|cache| {
         cache.parts.get(&part).copied().unwrap_or_else(|| {

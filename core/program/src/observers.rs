@@ -1,7 +1,7 @@
 //! Calls the functions that observe each step: properties, detectors and assumptions. `runtime/observers.js` has the other side.
 //!
-//! Most of them read few fields, and most steps change other ones. So the runtime reports what a function reads, and the result is
-//! cached under only that part of the input. A function is pure, so it takes the same path on any input that agrees on that part.
+//! Most such *observers* read few state fields, and most steps change other fields. So the runtime reports what an observer reads, and the
+//! result is cached under only that part of the input. An observer is pure, so it gives the same result whenever that part is the same.
 
 use crate::cache::{self, ObserverKey};
 use crate::call::send_with_seen;
@@ -11,17 +11,18 @@ use crate::seen::{Reads, Seen, Split};
 use std::any::Any;
 use std::sync::Arc;
 
-/// One function of a program, with its own argument. Both members are JSON.
+/// A call of one property, detector or assumption.
 pub(crate) struct Observer<'a> {
-    /// What the runtime finds the function by.
+    /// The JSON of the property's index, the anomaly's id or the assumption's text.
     pub(crate) key: String,
+    /// The JSON of the input that only this function gets, such as a property's memory.
     pub(crate) argument: &'a str,
 }
 
 /// The result of one function.
 pub(crate) type Observed<T> = Result<Arc<T>, ProgramError>;
 
-/// Returns the result of each of `observers` on `seen`. `request` names their kind.
+/// Returns the result of each of `observers` on `seen`. `request` is the runtime's name for their kind: `check`, `detect` or `assume`.
 ///
 /// `read` parses the output of the observer at an index. The result is cached, so `read` must be a pure function.
 pub(crate) fn call_each<T: Any + Send + Sync>(
@@ -85,7 +86,7 @@ struct Keys<'a> {
 }
 
 impl Keys<'_> {
-    /// Returns the key of `observer`'s result. It covers `reads`, and all that the function has read in earlier calls.
+    /// Returns the key of `observer`'s result. The key contains the parts of the input in `reads`, and those that the observer has read before.
     fn of(&mut self, observer: &Observer<'_>, reads: Reads) -> cache::Key {
         let function = ObserverKey { slug: self.slug, request: self.request, key: observer.key.clone() };
         let reads = cache::add_reads(function, reads);

@@ -1011,7 +1011,7 @@ function clientBoxes(run) {
   const boxes = new Map();
   const seen = new Set();
   for (const { step, node, state } of run.steps) {
-    // A client's first state in a cut history also holds older events.
+    // A client's first state in a truncated history also holds older events.
     const isNew = run.step <= FIGURE_STEPS || seen.has(node);
     seen.add(node);
     for (const { id: txn, outcome, ops } of allAt(state)) {

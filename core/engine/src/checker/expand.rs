@@ -40,7 +40,7 @@ pub(super) struct Scratch {
     /// Keys of the successors that this worker has already produced in its batch, to skip duplicates. `None` outside a batch.
     produced: Option<Seen>,
     keys: Keys,
-    /// If the protocol observes only the actor: by a ghost and the actor's new local state, the ghost that results.
+    /// If the protocol observes only the actor: maps a ghost and the actor's new local state to the next ghost.
     observed: Keyed<GhostId>,
     /// Every transition of the last expansion with its outcome, also to states already seen. `None` unless they are wanted.
     pub(super) transitions: Option<Vec<(Act, u32)>>,
@@ -61,7 +61,7 @@ struct Candidate {
 #[derive(Clone, Copy)]
 struct NextGhost {
     hash: u64,
-    /// `None` if the ghost is new, and so is only in the workspace.
+    /// The ghost's id, or `None` if no equal ghost is interned yet. The ghost is then only in the workspace.
     id: Option<GhostId>,
     /// Where properties find the ghost. One in the workspace has the latest observations, even if an equal one is interned.
     place: GhostRef,
